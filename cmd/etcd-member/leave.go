@@ -48,6 +48,7 @@ func tryCommand() *cobra.Command {
 			return try.Run(command.Context(), c)
 		},
 	})
-	command.Flags().StringVar(&c.Runs, "members-run", "", "oldest version of etcd that a member runs")
+	command.Flags().StringVar(&c.Runs.Oldest, "members-run", "", "oldest version of etcd that a member runs")
+	command.Flags().StringVar(&c.Runs.Behind, "member-behind", "", "name of a silent member that may run an older one")
 	return command
 }

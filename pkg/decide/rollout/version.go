@@ -3,6 +3,9 @@ package rollout
 import (
 	"cmp"
 	"fmt"
+	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // OldestOfPod is the first version of etcd that knows all flags of the pod.
@@ -32,6 +35,58 @@ func First(runs, next string) (string, error) {
 		return fmt.Sprintf("%d.%d", from.major, from.minor+1), nil
 	}
 	return "", nil
+}
+
+// Running is what is known of the etcd that voters run.
+type Running struct {
+	// Oldest is the oldest version that a voter reports; empty if none does.
+	Oldest string
+	// Behind names a voter that may run an older one.
+	Behind string
+}
+
+// VotersRun says which etcd the voters run (rule R15.7). A silent voter has run nothing older than the others if its node has got as
+// far with revisions as one of theirs.
+func VotersRun(v *facts.View) (r Running) {
+	reached := map[facts.NodeName]int{}
+	for _, s := range v.NodeStatuses {
+		reached[s.Node] = s.Current
+	}
+	var reporting, silent []*facts.HostedMember
+	for _, m := range v.SortedMembers {
+		switch {
+		case m.Learner:
+		case m.Version == "":
+			silent = append(silent, m)
+		default:
+			reporting = append(reporting, m)
+			r.Oldest = Oldest([]string{r.Oldest, m.Version})
+		}
+	}
+	for _, m := range silent {
+		if !slices.ContainsFunc(reporting, func(other *facts.HostedMember) bool { return reached[other.NodeName] <= reached[m.NodeName] }) {
+			r.Behind = m.Label()
+		}
+	}
+	return r
+}
+
+// Refuse returns why no member may get a version of etcd now; nil if one may (rule R15.7).
+func (r Running) Refuse(next string) error {
+	first, err := First(r.Oldest, next)
+	switch {
+	case err != nil:
+		return fmt.Errorf("compare versions of etcd: %w", err)
+	case first != "":
+		return fmt.Errorf("etcd %s must not follow %s, which a member runs: it steps to the next minor version only, and never back. "+
+			"Install a release with etcd %s before, in its latest patch release", next, r.Oldest, first)
+	}
+	// Only a patch release can be taken back.
+	if back, _ := First(next, r.Oldest); back != "" && r.Behind != "" {
+		return fmt.Errorf("etcd %s must wait for voter %s: it does not answer, and has missed a revision, so its etcd may be too old. "+
+			"Bring it back, or replace its machine", next, r.Behind)
+	}
+	return nil
 }
 
 // Oldest returns the oldest of some versions (rule R15.7). What is no version counts for nothing.

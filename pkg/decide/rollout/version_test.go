@@ -1,8 +1,12 @@
 package rollout_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 )
 
@@ -45,6 +49,38 @@ func TestWhichEtcdComesFirst(t *testing.T) {
 	for version, runs := range map[string]bool{"3.5.30": false, "3.6.0": true, "3.10.1": true} {
 		if rollout.RunsPod(version) != runs {
 			t.Errorf("etcd %s runs the pod: %t", version, !runs)
+		}
+	}
+}
+
+// R15.7
+func TestASilentVoterThatMissedARevisionHoldsBackTheNextMinorVersion(t *testing.T) {
+	type runs struct {
+		version  string
+		revision int
+	}
+	const allowed = "<nil>"
+	for name, test := range map[string]struct {
+		c          runs
+		next, want string
+	}{
+		"all answer":                               {runs{"3.6.11", 1}, "3.7.0", allowed},
+		"one answers, and is too old":              {runs{"3.6.10", 2}, "3.7.0", "Install a release with etcd 3.6.11"},
+		"a silent one has missed a revision":       {runs{"", 1}, "3.7.0", "must wait for voter node-c"},
+		"that holds no patch release back":         {runs{"", 1}, "3.6.17", allowed},
+		"a silent one is as far as another":        {runs{"", 2}, "3.7.0", allowed},
+		"a silent one is further than the others":  {runs{"", 4}, "3.7.0", allowed},
+		"the new etcd does not report its version": {runs{"", 2}, "nonsense", "is no version"},
+	} {
+		edits := []factstest.Edit{factstest.Learner("d")}
+		for host, r := range map[factstest.Host]runs{"a": {"3.6.16", 3}, "b": {"3.6.11", 2}, "c": test.c, "d": {"3.5.0", 1}} {
+			edits = append(edits,
+				factstest.Member(host, func(m *facts.Member) { m.Version = r.version }),
+				factstest.Status(host, func(s *facts.NodeStatus) { s.Current = r.revision }))
+		}
+		s := factstest.New(edits...)
+		if got := fmt.Sprint(rollout.VotersRun(facts.NewView(&s)).Refuse(test.next)); !strings.Contains(got, test.want) {
+			t.Errorf("%s: got %s, want %s", name, got, test.want)
 		}
 	}
 }

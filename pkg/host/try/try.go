@@ -27,8 +27,8 @@ const pause = 100 * time.Millisecond
 type Config struct {
 	// Command is etcd with its flags, as the pod starts it. Variables come from this process.
 	Command []string
-	// Runs is the oldest version of etcd that a member runs, and that this etcd would follow; empty for none.
-	Runs string
+	// Runs is what voters run, and what this etcd would follow; empty for nothing.
+	Runs rollout.Running
 	// Data is a data directory to start on. If it is empty, etcd begins a new cluster, of which nothing stays.
 	Data string
 	// While, if given, is called with etcd's client URL while it serves.
@@ -41,7 +41,7 @@ type Config struct {
 
 // Run returns nil when etcd has served, and else the reason that etcd gives. Then it ends etcd as a power cut would.
 func Run(ctx context.Context, c Config) error {
-	if c.Runs != "" {
+	if c.Runs.Oldest != "" {
 		if err := mayFollow(ctx, c); err != nil {
 			return err
 		}
@@ -107,15 +107,7 @@ func mayFollow(ctx context.Context, c Config) error {
 		return fmt.Errorf("ask etcd for its version: %w", err)
 	}
 	line, _, _ := strings.Cut(string(output), "\n")
-	version := strings.TrimPrefix(line, "etcd Version: ")
-	first, err := rollout.First(c.Runs, version)
-	if err != nil {
-		return fmt.Errorf("compare versions of etcd: %w", err)
-	}
-	if first != "" {
-		return fmt.Errorf("etcd %s must not follow %s, which a member runs: it steps to the next minor version only, and never back. Install a release with etcd %s before, in its latest patch release", version, c.Runs, first)
-	}
-	return nil
+	return c.Runs.Refuse(strings.TrimPrefix(line, "etcd Version: "))
 }
 
 // alone returns the arguments and the environment with which etcd is the only member of a new cluster. etcd refuses a variable

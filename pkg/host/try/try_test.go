@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 )
 
 func TestTheReasonIsEtcdsOwn(t *testing.T) {
@@ -82,7 +84,7 @@ func TestAnEtcdThatMustNotFollowIsNotStarted(t *testing.T) {
 		"3.5.21": "etcd 3.6.4 must not follow 3.5.21, which a member runs: it steps to the next minor version only, and never back. Install a release with etcd 3.5.26",
 		"3.5.26": "started", "3.6.4": "started", "": "started",
 	} {
-		err := Run(t.Context(), Config{Command: []string{etcd, "--flag"}, Runs: runs, Patience: time.Minute, Log: io.Discard})
+		err := Run(t.Context(), Config{Command: []string{etcd, "--flag"}, Runs: rollout.Running{Oldest: runs}, Patience: time.Minute, Log: io.Discard})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("after %q: got %v, want %q", runs, err, want)
 		}

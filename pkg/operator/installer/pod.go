@@ -59,22 +59,9 @@ func (c *controller) installer(p *pass.Pass, w installerPod) (*corev1.Pod, error
 			configMap(podConfigMap+"-"+revision, podConfigMap, podKey),
 			configMap(bundles+"-"+revision, bundles, bundleKeys...)),
 		projected("leaves", leafFiles(w.Node)...))
-	if runs := oldestEtcd(p); runs != "" {
-		trial := &pod.Spec.InitContainers[1]
-		trial.Command = slices.Insert(trial.Command, len(trial.Command)-1, "--members-run="+runs)
-	}
+	runs, trial := rollout.VotersRun(facts.NewView(&p.Snapshot)), &pod.Spec.InitContainers[1]
+	trial.Command = slices.Insert(trial.Command, len(trial.Command)-1, "--members-run="+runs.Oldest, "--member-behind="+runs.Behind)
 	return pod, c.fillTrial(pod, revision)
-}
-
-// oldestEtcd is the oldest version that a voter runs, as far as they tell.
-func oldestEtcd(p *pass.Pass) string {
-	var versions []string
-	for i := range p.Snapshot.Members {
-		if m := &p.Snapshot.Members[i]; !m.Learner {
-			versions = append(versions, m.Version)
-		}
-	}
-	return rollout.Oldest(versions)
 }
 
 // isOfFormerOperator reports whether a revision was made by the operator that OpenShift ships today.

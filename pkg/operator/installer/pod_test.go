@@ -118,13 +118,17 @@ func TestAnInstallerGetsWhatItsNodeNeedsAndNoMore(t *testing.T) {
 // R13.6: what is tried is what is installed.
 func TestTheTrialRunsTheRevisionsEtcd(t *testing.T) {
 	p := members()
-	p.Snapshot.Members = []facts.Member{{Version: "3.6.4"}, {Version: "3.5.30"}, {Version: "3.5.9", Learner: true}, {}}
+	p.Snapshot = factstest.New(
+		factstest.Member("a", func(m *facts.Member) { m.Version = "3.5.30" }),
+		factstest.Status("c", func(s *facts.NodeStatus) { s.Current-- }),
+	)
+	p.Snapshot.ClusterID = 1
 	pod, err := cached(t).installer(p, installerPod{Node: "a", Revision: 2, Name: "installer-2-a"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	trial := pod.Spec.InitContainers[1]
-	if want := []string{"/programs/etcd-member", "try", "--members-run=3.5.30", "--"}; !slices.Equal(trial.Command, want) {
+	if want := []string{"/programs/etcd-member", "try", "--members-run=3.5.30", "--member-behind=node-c", "--"}; !slices.Equal(trial.Command, want) {
 		t.Errorf("command %q, want %q", trial.Command, want)
 	}
 	if trial.Image != "etcd" || len(trial.Args) == 0 || trial.Args[0] != "etcd" || !slices.Contains(trial.Args, "--client-cert-auth") {
