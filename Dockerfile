@@ -12,6 +12,8 @@ RUN CGO_ENABLED=0 make build VERSION="${VERSION}"
 FROM ${BASE_IMAGE}
 COPY --from=builder /src/bin/cluster-etcd-operator /src/bin/etcd-member /usr/bin/
 COPY manifests /manifests
+# For whoever looks there. `render` has its own copy.
+COPY bindata/etcd/bootstrap-pod.yaml /usr/share/bootkube/manifests/bootstrap-manifests/etcd-member-pod.yaml
 # OpenShift's installer runs `/usr/bin/cluster-etcd-operator render` in this image, as root and without further options, hence
 # no USER and no ENTRYPOINT. In the cluster each pod says as whom it runs.
 CMD ["/usr/bin/cluster-etcd-operator"]

@@ -66,6 +66,9 @@ spec:
           value: 0.0.1-snapshot
         - name: RELEASE_VERSION
           value: 0.0.1-snapshot
+        # For must-gather, at 127.0.0.1:6060.
+        - name: OPENSHIFT_PROFILE
+          value: web
         - name: POD_NAME
           valueFrom:
             fieldRef:

@@ -24,6 +24,7 @@ func TestTheImageHasWhatAReleaseAndTheInstallerLookFor(t *testing.T) {
 	for what, line := range map[string]string{
 		"/usr/bin/cluster-etcd-operator": `(?m)^COPY --from=builder \S*/bin/cluster-etcd-operator .*/usr/bin/$`,
 		"/usr/bin/etcd-member":           `(?m)^COPY --from=builder .*/bin/etcd-member /usr/bin/$`,
+		"/usr/share/bootkube/manifests":  `(?m)^COPY bindata/etcd/bootstrap-pod.yaml /usr/share/bootkube/manifests/`,
 		"/manifests":                     `(?m)^COPY manifests /manifests$`,
 		"the label of an operator, without which a release ignores /manifests": `(?m)^LABEL (.*\\\n)*.*io\.openshift\.release\.operator=true`,
 	} {

@@ -9,6 +9,7 @@ import (
 	configv1 "github.com/openshift/api/config/v1"
 	"github.com/openshift/library-go/pkg/controller/controllercmd"
 	"github.com/openshift/library-go/pkg/operator/events"
+	"github.com/openshift/library-go/pkg/serviceability"
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"k8s.io/apimachinery/pkg/version"
@@ -58,6 +59,8 @@ Serves /healthz and /metrics with and without the lease.`
 func run(c *cobra.Command, base *controllercmd.ControllerCommandConfig, o options) error {
 	logs.InitLogs()
 	defer logs.FlushLogs()
+	// must-gather asks for profiles.
+	serviceability.StartProfiler()
 
 	text := func(name string) string { return c.Flags().Lookup(name).Value.String() }
 	unstructured, config, content, err := base.Config()
