@@ -126,6 +126,8 @@ type Start struct {
 	// EtcdVersion is another version than that of the parts.
 	EtcdVersion string `json:"etcdVersion,omitempty"`
 	ByHand      bool   `json:"byHand,omitempty"`
+	// Delayed says that the bootstrap host becomes a node.
+	Delayed bool `json:"delayed,omitempty"`
 	// FormerOperator says that another operator has installed the cluster.
 	FormerOperator bool              `json:"formerOperator,omitempty"`
 	ControlPlanes  int               `json:"controlPlanes"`

@@ -34,6 +34,8 @@ type Spec struct {
 	Name string
 	Role Role
 	Zone string
+	// AddressesOf, if given, is the same computer with another disk. Only one of the two may run.
+	AddressesOf *Host
 }
 
 // Settings are what all hosts share.
@@ -80,8 +82,8 @@ var ErrUnknownHost = errors.New("no such host")
 // ErrExists is returned for a name that a host already has.
 var ErrExists = errors.New("host exists already")
 
-// Create makes a host, powered off. Its address is never that of an earlier
-// host of this lab: a recycled address would be taken for the old member's.
+// Create makes a host, powered off. Unless the Spec says so, its address is never that of
+// an earlier host of this lab: a recycled address would be taken for the old member's.
 func (m *Manager) Create(spec Spec) (*Host, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -101,6 +103,9 @@ func (m *Manager) Create(spec Spec) (*Host, error) {
 			return nil, err
 		}
 		host.Addresses = append(host.Addresses, address)
+	}
+	if spec.AddressesOf != nil {
+		host.Addresses = spec.AddressesOf.Addresses
 	}
 	host.Address = host.Addresses[0]
 	if err := host.furnish(time.Now()); err != nil {

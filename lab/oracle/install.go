@@ -13,6 +13,17 @@ const firstMember = "etcd-bootstrap"
 // trial is what the etcd is called that an installer tries flags with, in an empty folder.
 const trial = "try"
 
+// mustRemain is how many voters must remain when a healthy member goes (rules R6.3, R15.2).
+func mustRemain(delayed bool, member string, desired int) int {
+	switch {
+	case member != firstMember:
+		return desired
+	case delayed:
+		return min(desired, 3) - 1
+	}
+	return min(desired, 3)
+}
+
 // installation: when the first member goes.
 func (j *judge) installation() {
 	began := func(f facts.Facts) bool { return f.Member(firstMember).ID != "" }
@@ -27,7 +38,7 @@ func (j *judge) installation() {
 		// One that is just busy with the change may not have answered in time.
 		_, before := c.before.Voters()
 		_, after := c.after.Voters()
-		if healthy := max(before-1, after); healthy < min(c.after.Desired, 3) {
+		if healthy := max(before-1, after); healthy < mustRemain(j.Start.Delayed, firstMember, c.after.Desired) {
 			early = append(early, faultAt(times(c.hi), "%s, with %d healthy voters on nodes, %d are desired", c, healthy, c.after.Desired))
 		}
 	}

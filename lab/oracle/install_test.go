@@ -11,17 +11,20 @@ import (
 func TestTheFirstMemberGoesWhenThreeOthersVote(t *testing.T) {
 	for name, test := range map[string]struct {
 		until       time.Duration
+		delayed     bool
 		stays, gone Result
 	}{
-		"it goes when three vote":              {12 * second, Holds, Holds},
-		"it goes while the third is a learner": {8 * second, Broken, Holds},
-		"it never goes":                        {time.Hour, Holds, Broken},
+		"it goes when three vote":                 {12 * second, false, Holds, Holds},
+		"it goes while the third is a learner":    {8 * second, false, Broken, Holds},
+		"two are enough if its host is the third": {8 * second, true, Holds, Holds},
+		"it never goes":                           {time.Hour, false, Holds, Broken},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := play([]stage{{10 * second, "a b -c", "a b c", 2}, {10 * second, "a b c", "a b c", 2}})
 			w.change(0, test.until, func(f *facts.Facts) {
 				f.Members = append(f.Members, facts.Member{ID: "first", Name: firstMember, Address: "10.z", Started: true, Voter: true, Healthy: true})
 			})
+			w.Start.Delayed = test.delayed
 			verdict := Judge(w.Recording)
 			if stays := verdict.Claim("the first member stays until enough voters on nodes are healthy"); stays.Result != test.stays {
 				t.Errorf("%s", stays)

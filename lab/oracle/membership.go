@@ -75,7 +75,7 @@ func (j *judge) removals(before, after facts.Facts) (needed, quorum []fault) {
 		if remaining[m.ID] || !m.Voter {
 			continue
 		}
-		if m.Healthy && after.Desired > 0 && voters < after.Desired && !byPerson {
+		if m.Healthy && after.Desired > 0 && voters < mustRemain(j.Start.Delayed, m.Name, after.Desired) && !byPerson {
 			needed = append(needed, faultAt(times(after.MembersAt), "%s at %s, with %d left of %d", label(m), seconds(after.MembersAt), voters, after.Desired))
 		}
 		// One that is just busy with the change may not have answered in time: it

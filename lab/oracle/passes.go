@@ -41,7 +41,7 @@ func (j *judge) passes() {
 	}
 	faults := map[string][]fault{}
 	for i := range j.Passes {
-		p := &passJudge{Pass: &j.Passes[i]}
+		p := &passJudge{Pass: &j.Passes[i], delayed: j.Start.Delayed}
 		for text, ask := range map[string]func() string{
 			unknown: p.actsOnUnknown, removals: p.removesNeeded, joins: p.promotesUnfit, hooks: p.takesHookTooEarly,
 			guards: p.deletesNeededGuard, reasons: p.waitsSilently, there: func() string { return j.sawOtherwise(*p.Pass) },
@@ -77,6 +77,8 @@ func (j *judge) passes() {
 // passJudge judges one pass by what it says itself.
 type passJudge struct {
 	*history.Pass
+	// delayed: the bootstrap host becomes a node.
+	delayed bool
 }
 
 func (p *passJudge) member(id history.MemberID) (history.PassMember, bool) {
@@ -278,7 +280,7 @@ func (p *passJudge) removesNeeded() string {
 	switch {
 	case healthy < facts.Quorum(voters):
 		return fmt.Sprintf("%s is removed, which leaves %d healthy of %d voters", d.Target, healthy, voters)
-	case well(subject) && healthy < p.Snapshot.Desired.Replicas:
+	case well(subject) && healthy < mustRemain(p.delayed, subject.Name, p.Snapshot.Desired.Replicas):
 		return fmt.Sprintf("%s is removed, which leaves %d healthy voters of %d desired", d.Target, healthy, p.Snapshot.Desired.Replicas)
 	}
 	return ""

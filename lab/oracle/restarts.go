@@ -116,14 +116,14 @@ func (j *judge) revisions() {
 			continue
 		}
 		last, count = f.Revision, count+1
-		changes := j.changedSettings(f.At)
+		changes := j.countSteps(f.At, settings...)
 		if j.restored {
 			// Numbers that hosts may have are skipped first.
 			changes++
 		}
 		if j.Start.FormerOperator {
 			// Its pod is replaced.
-			changes++
+			changes += j.countSteps(f.At, "start the operator")
 		}
 		if count > changes && !j.mayBeDoing(f.At) {
 			made = append(made, faultAt(times(f.At), "revision %d at %s, after %d changes", last, seconds(f.At), changes))
@@ -137,13 +137,13 @@ func (j *judge) revisions() {
 const wakes = "etcd-member wake"
 
 // settings are in the names of steps that change what the etcd pods are made from.
-var settings = []string{"edit Etcd ", "edit APIServer ", "delete Secret etcd-signer", "kubectl delete secret -n openshift-etcd etcd-signer", wakes, restores, "operator.environment"}
+var settings = []string{"edit Etcd ", "edit APIServer ", "delete Secret etcd-signer", "kubectl delete secret -n openshift-etcd etcd-signer", wakes, restores, "operator.environment", "former-operator come-back"}
 
-// changedSettings counts how often the scenario has taken one.
-func (j *judge) changedSettings(until time.Duration) int {
+// countSteps counts the steps so far that have one of the texts in their names.
+func (j *judge) countSteps(until time.Duration, texts ...string) int {
 	changes := 0
 	for _, s := range j.Steps {
-		if s.From <= until && slices.ContainsFunc(settings, func(name string) bool { return strings.Contains(s.Name, name) }) {
+		if s.From <= until && slices.ContainsFunc(texts, func(name string) bool { return strings.Contains(s.Name, name) }) {
 			changes++
 		}
 	}

@@ -32,6 +32,9 @@ const (
 // member.
 const bootstrapAddress = "alpha.installer.openshift.io/etcd-bootstrap"
 
+// delayedMarker tells render that the bootstrap host becomes a node.
+const delayedMarker = "/assets/assisted-install-bootstrap"
+
 // installDeadline is for all that the operator does until the bootstrap host can go.
 const installDeadline = 15 * time.Minute
 
@@ -53,7 +56,7 @@ func (p *Plane) bootstrap(ctx context.Context, node *hosts.Host) error {
 	p.first = node
 	if !p.inPlace() {
 		var err error
-		if p.first, err = p.hosts.Create(hosts.Spec{Name: "bootstrap", Role: hosts.Bootstrap}); err != nil {
+		if p.first, err = p.hosts.Create(hosts.Spec{Name: "bootstrap", Role: hosts.Bootstrap, AddressesOf: p.last}); err != nil {
 			return err
 		}
 	}
@@ -68,6 +71,9 @@ func (p *Plane) bootstrap(ctx context.Context, node *hosts.Host) error {
 				return fmt.Errorf("encode %s: %w", name, err)
 			}
 		}
+	}
+	if p.options.Delayed {
+		files[delayedMarker] = nil
 	}
 	for path, content := range files {
 		if err := writeBelow(filepath.Join(p.first.Root(), path), content); err != nil {
@@ -177,5 +183,8 @@ func (p *Plane) finishInstall(ctx context.Context) error {
 	if p.inPlace() {
 		return nil
 	}
-	return p.hosts.Delete(p.first.Name)
+	if err := p.hosts.Delete(p.first.Name); err != nil || p.last == nil {
+		return err
+	}
+	return p.last.Start()
 }

@@ -113,7 +113,7 @@ func (p *Plane) keepOperator(ctx context.Context) error {
 	}
 	go p.watchAudit(ctx)
 	environment := []string{
-		"IMAGE=etcd", "OPERATOR_IMAGE=operator", "POD_NAME=etcd-operator",
+		"IMAGE=etcd", "OPERATOR_IMAGE=operator", "POD_NAME=etcd-operator", "OPENSHIFT_PROFILE=web",
 		"OPERATOR_IMAGE_VERSION=" + payload.Version,
 		"OPERAND_IMAGE_VERSION=" + payload.Version,
 		"RELEASE_VERSION=" + payload.Version,

@@ -70,7 +70,7 @@ const (
 
 // Options say what to bring up.
 type Options struct {
-	Reaper        *process.Reaper
+	Reaper        *process.Reaper `json:"-"`
 	ControlPlanes int
 	// Arbiters is how many of the ControlPlanes are arbiters.
 	Arbiters int
@@ -88,6 +88,8 @@ type Options struct {
 	// Etcd is the folder with another version of etcd and its tools, empty for that
 	// of the parts.
 	Etcd string
+	// NextEtcd is such a folder for image next-etcd; empty for the same etcd.
+	NextEtcd string
 	// UserNamespace says that the lab runs without real root.
 	UserNamespace bool
 	// Operator is the operator's program, an absolute path; empty for none.
@@ -104,6 +106,8 @@ type Options struct {
 	// is ready when the API server there serves, and the Operator goes on. Without, the cluster
 	// was installed earlier.
 	Bootstrap bool
+	// Delayed makes the last control-plane host of the bootstrap host, when that is done.
+	Delayed bool
 	// FormerOperator begins with a cluster of the operator that OpenShift ships today. The
 	// Operator is stopped at first.
 	FormerOperator bool
@@ -121,15 +125,16 @@ type Plane struct {
 	// former is the etcd in its place of a cluster that another operator has installed.
 	former *today.Etcd
 	hosts  *hosts.Manager
-	// first is the host that the cluster began on, if that was installed here.
-	first     *hosts.Host
-	observer  *members.Observer
-	gateway   *gateway.Gateway
-	client    kubernetes.Interface
-	dynamic   dynamic.Interface
-	installer *payload.Installer
-	audit     apiserver.Audit
-	failed    chan error
+	// first is the host that the cluster began on, if that was installed here. last takes its place
+	// in a delayed installation.
+	first, last *hosts.Host
+	observer    *members.Observer
+	gateway     *gateway.Gateway
+	client      kubernetes.Interface
+	dynamic     dynamic.Interface
+	installer   *payload.Installer
+	audit       apiserver.Audit
+	failed      chan error
 	// apiWay leads clients to the API server, which has its data at the URL apiEtcd.
 	apiWay  *way
 	apiEtcd string
@@ -338,6 +343,9 @@ func (p *Plane) startHosts(ctx context.Context) error {
 		created = append(created, host)
 	}
 	if p.options.Bootstrap {
+		if p.options.Delayed {
+			created, p.last = created[:len(created)-1], created[len(created)-1]
+		}
 		if err := p.bootstrap(ctx, created[0]); err != nil {
 			return err
 		}

@@ -23,6 +23,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/members"
 	"github.com/openshift/cluster-etcd-operator/lab/parts"
 	"github.com/openshift/cluster-etcd-operator/lab/process"
+	"github.com/openshift/cluster-etcd-operator/lab/today"
 	"github.com/openshift/cluster-etcd-operator/lab/today/sidecar"
 )
 
@@ -165,9 +166,27 @@ func (p *Plane) images() string { return filepath.Join(p.temporary(), "images") 
 
 // makeImages makes those that containers can have.
 func (p *Plane) makeImages() error {
-	etcd := map[string]string{}
+	self, err := os.Executable()
+	if err != nil {
+		return fmt.Errorf("find this program: %w", err)
+	}
+	operator := map[string]string{memberProgram: filepath.Join(p.options.Programs, memberProgram)}
+	if p.options.Operator != "" {
+		operator[operatorProgram] = p.options.Operator
+	}
+	return errors.Join(
+		container.MakeImage(p.images(), "operator", operator),
+		container.MakeImage(p.images(), today.Program, map[string]string{today.Program: self, sidecar.Operator: filepath.Join(p.options.Programs, "labhost")}),
+		p.makeEtcdImage("etcd", p.etcdPrograms()),
+		p.makeEtcdImage("next-etcd", cmp.Or(p.options.NextEtcd, p.etcdPrograms())),
+	)
+}
+
+// makeEtcdImage makes an image of the etcd in a folder.
+func (p *Plane) makeEtcdImage(image, folder string) error {
+	programs := map[string]string{sidecar.Discover: filepath.Join(p.options.Programs, "labhost")}
 	for _, name := range parts.EtcdPrograms {
-		etcd[name] = filepath.Join(p.etcdPrograms(), name)
+		programs[name] = filepath.Join(folder, name)
 	}
 	var environment []string
 	if !p.options.Fsync {
@@ -175,20 +194,7 @@ func (p *Plane) makeImages() error {
 		// the lab does to hosts, since their disk is the machine's.
 		environment = append(environment, "ETCD_UNSAFE_NO_FSYNC=true")
 	}
-	operator := map[string]string{memberProgram: filepath.Join(p.options.Programs, memberProgram)}
-	if p.options.Operator != "" {
-		operator[operatorProgram] = p.options.Operator
-	}
-	former := map[string]string{}
-	if p.options.FormerOperator {
-		former[sidecar.Operator] = filepath.Join(p.options.Programs, "labhost")
-		etcd[sidecar.Discover] = former[sidecar.Operator]
-	}
-	return errors.Join(
-		container.MakeImage(p.images(), "former-operator", former),
-		container.MakeImage(p.images(), "etcd", etcd, environment...),
-		container.MakeImage(p.images(), "operator", operator),
-	)
+	return container.MakeImage(p.images(), image, programs, environment...)
 }
 
 // operatorProgram is the operator's name, in the lab and where it is built.
@@ -202,7 +208,7 @@ func (p *Plane) linkPrograms() error {
 	}
 	programs := p.options.Programs
 	for name, program := range map[string]string{
-		"kubectl": filepath.Join(programs, "kubernetes"), sidecar.Former: filepath.Join(programs, "labhost"),
+		"kubectl": filepath.Join(programs, "kubernetes"), today.Program: filepath.Join(p.images(), today.Program, "bin", today.Program),
 		"etcdctl": filepath.Join(p.etcdPrograms(), "etcdctl"), "etcdutl": filepath.Join(p.etcdPrograms(), "etcdutl"),
 		// The one that runs, or the one that would: whoever does the operator's part by hand may want it explained.
 		operatorProgram: cmp.Or(p.options.Operator, filepath.Join(programs, "..", operatorProgram)),

@@ -323,6 +323,8 @@ func (s *Scenario) check(root *yaml.Node) error {
 		return at(root, "ip-families", "ip-families are ipv4, ipv6 or both, each once")
 	case s.Bootstrap && (s.ByHand || s.PrivateEtcd || s.CertificatesLive > 0):
 		return at(root, "bootstrap", "the operator installs a cluster, with its own certificates and on the API server's etcd: leave out by-hand, private-etcd and certificates-live")
+	case s.Delayed && (!s.Bootstrap || !s.UserProvisioned || s.ControlPlanes < 3):
+		return at(root, "delayed", "the bootstrap host becomes one of several hosts that people provide: set bootstrap and user-provisioned, and 3 or 5 control-planes")
 	case s.FormerOperator && (s.Bootstrap || s.ByHand || s.PrivateEtcd || s.CertificatesLive > 0 || len(s.IPFamilies) > 0):
 		return at(root, "former-operator", "the operator takes over a cluster that runs: leave out bootstrap, by-hand, private-etcd, certificates-live and ip-families")
 	case len(s.Steps) == 0:

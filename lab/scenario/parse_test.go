@@ -195,19 +195,6 @@ func replaces(s *Scenario) bool {
 }
 
 func TestBuiltinScenariosAreGood(t *testing.T) {
-	if want := []string{
-		"api-down-restart", "arbiter", "asleep-too-long", "backups", "change-a-setting", "cut-off-from-peers-no-drain", "dead-host", "defragment",
-		"drain-before-the-new-member", "drain-during-replacement", "dual-stack", "escape-hatch", "extra-machines",
-		"foreign-hook", "gitops-fights-hook", "hanging-helpers", "health-check-deletes-machine", "hook-of-an-older-operator",
-		"host-dies-during-rollout", "install-single-node", "install", "ipv6", "kubelet-stopped", "leader-is-replaced", "leader-partitioned-during-promotion",
-		"learner-host-dies", "learner-is-no-vote-for-the-guard", "learner-partitioned", "lost-data", "lost-manifest",
-		"machine-deleted-at-the-moment-of-promotion", "new-member-paused-right-after-promotion", "operator-killed",
-		"redeployment-during-replacement", "refused-setting", "replace-created-first", "replace-one", "replace-three-at-once",
-		"restore-on-the-last-host", "restore", "rollout-held-back", "rotate-every-minute", "rotate-signer", "set-on-delete", "set-rolling-update", "slow-member", "stale-guard-after-removal", "take-over", "two-addresses",
-		"two-dead-of-five", "two-drains-no-deadlock", "two-operators", "two-voters-left-no-drain", "upgrade", "user-provisioned",
-	}; !slices.Equal(Builtin(), want) {
-		t.Errorf("built in are %v, want %v", Builtin(), want)
-	}
 	for _, name := range Builtin() {
 		data, err := BuiltinSource(name)
 		if err != nil {

@@ -35,6 +35,10 @@ type Scenario struct {
 	CertificatesLive Duration `yaml:"certificates-live"`
 	// Bootstrap begins the cluster on a bootstrap host, as the installer does.
 	Bootstrap bool `yaml:"bootstrap"`
+	// Delayed makes the last control-plane host of the bootstrap host, when that is done.
+	Delayed bool `yaml:"delayed"`
+	// NextEtcd is the version of etcd in image next-etcd, such as v3.7.4.
+	NextEtcd string `yaml:"next-etcd"`
 	// FormerOperator begins with a cluster of the operator that OpenShift ships today. Ours is
 	// stopped until a step starts it.
 	FormerOperator bool `yaml:"former-operator"`

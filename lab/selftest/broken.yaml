@@ -440,6 +440,20 @@
         return enoughVoters, enoughVoters
       }
   breaks: the first member stays until enough voters on nodes are healthy [R15.2]
+- scenario: install-delayed
+  rule: R15.2
+  about: three voters on nodes are waited for, although the bootstrap host is to become the third
+  changes:
+  - function: pkg/decide/facts.View.VotersOnNodes
+    begin: v.BootstrapHostJoins = false
+  breaks: wait until not hostsMember("etcd-bootstrap")
+- scenario: whole-life
+  rule: R15.7
+  about: voters are taken for a patch release that the next minor version must not follow
+  changes:
+  - function: pkg/decide/rollout.VotersRun
+    begin: 'return Running{Oldest: "3.6.0"}'
+  breaks: wait until any(revisions, .current == 2)
 - scenario: restore
   rule: R17.3
   about: revisions go on from the last one that the restored API server knows

@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
-	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -22,33 +21,12 @@ const InnerSubcommand = "inner"
 
 const listenerDescriptor = 3
 
-// Config is what the inner process is told.
-type Config struct {
-	ControlPlanes     int
-	Arbiters          int
-	Workers           int
-	UserProvisioned   bool
-	Families          []plane.Family
-	Work              string
-	Programs          string
-	Etcd              string
-	Operator          string
-	PrivateEtcd       bool
-	Fsync             bool
-	MachineSet        bool
-	APIServerOperator bool
-	CertificatesLive  time.Duration
-	Bootstrap         bool
-	FormerOperator    bool
-	UserNamespace     bool
-}
-
 // failureFile, in the work folder, is where the inner process says why it ended.
 func failureFile(work string) string { return filepath.Join(work, "failure.txt") }
 
 // Inner is pid 1 of the lab. It returns only when the lab has failed.
 func Inner(argument string) error {
-	var config Config
+	var config plane.Options
 	if err := json.Unmarshal([]byte(argument), &config); err != nil {
 		return fmt.Errorf("read configuration: %w", err)
 	}
@@ -59,7 +37,7 @@ func Inner(argument string) error {
 	return err
 }
 
-func runInner(config Config) error {
+func runInner(config plane.Options) error {
 	// The outer process decides when the lab ends; what the terminal sends to all
 	// must not.
 	signal.Ignore(unix.SIGINT, unix.SIGHUP, unix.SIGTERM)
@@ -76,26 +54,8 @@ func runInner(config Config) error {
 	if err := unix.Mount("proc", "/proc", "proc", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC, ""); err != nil {
 		return fmt.Errorf("mount /proc: %w", err)
 	}
-	p := plane.New(plane.Options{
-		Reaper:            process.NewReaper(),
-		ControlPlanes:     config.ControlPlanes,
-		Arbiters:          config.Arbiters,
-		Workers:           config.Workers,
-		UserProvisioned:   config.UserProvisioned,
-		Families:          config.Families,
-		Work:              config.Work,
-		Programs:          config.Programs,
-		Etcd:              config.Etcd,
-		UserNamespace:     config.UserNamespace,
-		Operator:          config.Operator,
-		PrivateEtcd:       config.PrivateEtcd,
-		Fsync:             config.Fsync,
-		MachineSet:        config.MachineSet,
-		APIServerOperator: config.APIServerOperator,
-		CertificatesLive:  config.CertificatesLive,
-		Bootstrap:         config.Bootstrap,
-		FormerOperator:    config.FormerOperator,
-	})
+	config.Reaper = process.NewReaper()
+	p := plane.New(config)
 	ctx := context.Background()
 	served := make(chan error, 1)
 	go func() { served <- control.Serve(ctx, listener.(*net.UnixListener), p.Answer) }()

@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -22,35 +21,9 @@ import (
 
 // Options say what lab to start.
 type Options struct {
-	ControlPlanes int
-	// Arbiters is how many of the ControlPlanes are arbiters.
-	Arbiters int
-	Workers  int
-	// UserProvisioned says that nobody works on Machines.
-	UserProvisioned bool
-	// Families are those of all addresses; none is IPv4 alone.
-	Families []plane.Family
-	// Programs is the folder of package parts.
-	Programs string
-	// Etcd is the folder with another version of etcd and its tools, empty for that
-	// of the parts.
-	Etcd string
+	plane.Options
 	// Keep is the work folder, which stays; empty for one that is removed.
 	Keep string
-	// Operator is the operator's program, an absolute path; empty for none.
-	Operator string
-	// PrivateEtcd keeps the API server's data out of the managed cluster.
-	PrivateEtcd bool
-	Fsync       bool
-	MachineSet  bool
-	// APIServerOperator has the API server follow the certificates of etcd.
-	APIServerOperator bool
-	// CertificatesLive is how long etcd's certificates are valid; 0 is as long as usual.
-	CertificatesLive time.Duration
-	// Bootstrap begins the cluster on a bootstrap host, as the installer does.
-	Bootstrap bool
-	// FormerOperator begins with a cluster of the operator that OpenShift ships today.
-	FormerOperator bool
 }
 
 // Claim makes this process the only one that may start a lab, until it ends or
@@ -107,25 +80,8 @@ func (s *Session) start(options Options) error {
 	if err := preflight.Check(options.ControlPlanes+options.Workers, s.Work); err != nil {
 		return err
 	}
-	config, err := json.Marshal(Config{
-		ControlPlanes:     options.ControlPlanes,
-		Arbiters:          options.Arbiters,
-		Workers:           options.Workers,
-		UserProvisioned:   options.UserProvisioned,
-		Families:          options.Families,
-		Work:              s.Work,
-		Programs:          options.Programs,
-		Etcd:              options.Etcd,
-		Operator:          options.Operator,
-		PrivateEtcd:       options.PrivateEtcd,
-		Fsync:             options.Fsync,
-		MachineSet:        options.MachineSet,
-		APIServerOperator: options.APIServerOperator,
-		CertificatesLive:  options.CertificatesLive,
-		Bootstrap:         options.Bootstrap,
-		FormerOperator:    options.FormerOperator,
-		UserNamespace:     os.Geteuid() != 0,
-	})
+	options.Work, options.UserNamespace = s.Work, os.Geteuid() != 0
+	config, err := json.Marshal(options.Options)
 	if err != nil {
 		return fmt.Errorf("encode configuration: %w", err)
 	}

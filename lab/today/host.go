@@ -38,15 +38,14 @@ type Etcd struct {
 // New returns an etcd with a member on each host. It is nowhere yet.
 func New(first []*hosts.Host) (*Etcd, error) {
 	e := &Etcd{hosts: first, secrets: map[string]issued{}}
-	parsed, err := template.New("pod").Funcs(template.FuncMap{"variable": variable}).Parse(podTemplate)
-	if err != nil {
-		return nil, fmt.Errorf("parse the pod of the former operator: %w", err)
+	var nodes []node
+	for _, host := range first {
+		nodes = append(nodes, node{host.Name, host.Address.String()})
 	}
-	var text bytes.Buffer
-	if err := parsed.Execute(&text, first); err != nil {
-		return nil, fmt.Errorf("fill in the pod of the former operator: %w", err)
+	var err error
+	if e.pod, err = fillPod("etcd", nodes); err != nil {
+		return nil, err
 	}
-	e.pod = text.String()
 	for _, a := range []struct {
 		signer, client, user string
 		kinds                []string
@@ -71,6 +70,22 @@ func New(first []*hosts.Host) (*Etcd, error) {
 		}
 	}
 	return e, nil
+}
+
+// node is one of the control plane.
+type node struct{ Name, Address string }
+
+// fillPod returns that operator's pod, which names all nodes.
+func fillPod(image string, nodes []node) (string, error) {
+	parsed, err := template.New("pod").Funcs(template.FuncMap{"variable": variable, "image": func() string { return image }}).Parse(podTemplate)
+	if err != nil {
+		return "", fmt.Errorf("parse the pod of the former operator: %w", err)
+	}
+	var text bytes.Buffer
+	if err := parsed.Execute(&text, nodes); err != nil {
+		return "", fmt.Errorf("fill in the pod of the former operator: %w", err)
+	}
+	return text.String(), nil
 }
 
 // WriteClient writes what clients need: certificate and key as path.crt and path.key, and whom to trust.

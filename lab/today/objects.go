@@ -28,11 +28,19 @@ const allCertificates = "etcd-all-certs"
 
 // configMaps are those that its pods are made from, by name. endpoints are the members' addresses by their ids.
 func (e *Etcd) configMaps(endpoints map[string]string) map[string]map[string]string {
+	all := podConfigMaps(e.pod)
+	all["etcd-endpoints"] = endpoints
+	all["etcd-all-bundles"] = map[string]string{
+		"server-ca-bundle.crt": string(e.secrets["etcd-signer"].Certificate), "metrics-ca-bundle.crt": string(e.secrets["etcd-metric-signer"].Certificate),
+	}
+	return all
+}
+
+// podConfigMaps are those that it writes anew when it comes back.
+func podConfigMaps(pod string) map[string]map[string]string {
 	return map[string]map[string]string{
-		"etcd-pod":         {"pod.yaml": e.pod, "forceRedeploymentReason": "", "version": "4.99.0"},
-		"restore-etcd-pod": {"pod.yaml": e.pod, "quorum-restore-pod.yaml": e.pod, "forceRedeploymentReason": "", "version": "4.99.0"},
-		"etcd-endpoints":   endpoints,
-		"etcd-all-bundles": {"server-ca-bundle.crt": string(e.secrets["etcd-signer"].Certificate), "metrics-ca-bundle.crt": string(e.secrets["etcd-metric-signer"].Certificate)},
+		"etcd-pod":         {"pod.yaml": pod, "forceRedeploymentReason": "", "version": "4.99.0"},
+		"restore-etcd-pod": {"pod.yaml": pod, "quorum-restore-pod.yaml": pod, "forceRedeploymentReason": "", "version": "4.99.0"},
 		"etcd-scripts":     scripts,
 	}
 }

@@ -16,7 +16,7 @@ spec:
   tolerations: [{operator: Exists}]
   initContainers:
   - name: setup
-    image: etcd
+    image: {{image}}
     imagePullPolicy: IfNotPresent
     command: [/bin/sh, -c, "chmod 0600 /var/log/etcd /var/lib/etcd-auto-backup"]
     terminationMessagePolicy: FallbackToLogsOnError
@@ -27,7 +27,7 @@ spec:
     - {mountPath: /var/lib/etcd-auto-backup, name: etcd-auto-backup-dir}
   containers:
   - name: etcdctl
-    image: etcd
+    image: {{image}}
     imagePullPolicy: IfNotPresent
     command: [/bin/bash, -c, "trap 'exit 0' TERM; sleep infinity & wait"]
     terminationMessagePolicy: FallbackToLogsOnError
@@ -56,14 +56,14 @@ spec:
     - {name: ETCD_MAX_LEARNERS, value: "{{len .}}"}
     - {name: ETCD_TLS_MIN_VERSION, value: TLS1.2}
     - {name: ETCD_CIPHER_SUITES, value: "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384"}
-    - {name: ETCD_IMAGE, value: etcd}
+    - {name: ETCD_IMAGE, value: "{{image}}"}
 {{- range .}}
     - {name: NODE_{{variable .Name}}_ETCD_NAME, value: {{.Name}}}
     - {name: NODE_{{variable .Name}}_IP, value: "{{.Address}}"}
     - {name: NODE_{{variable .Name}}_ETCD_URL_HOST, value: "{{.Address}}"}
 {{- end}}
   - name: etcd
-    image: etcd
+    image: {{image}}
     imagePullPolicy: IfNotPresent
     command:
     - /bin/sh

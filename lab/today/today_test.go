@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/lab/hosts"
-	"github.com/openshift/cluster-etcd-operator/lab/today/sidecar"
 )
 
 func TestThatOperatorAcceptsWhatTheLabMakesInItsName(t *testing.T) {
@@ -27,7 +26,7 @@ func TestThatOperatorAcceptsWhatTheLabMakesInItsName(t *testing.T) {
 	if err := yaml.UnmarshalStrict([]byte(etcd.pod), &pod); err != nil {
 		t.Fatal(err)
 	}
-	nodes := map[string][]string{"master-0": {address.String()}}
+	nodes := []node{{"master-0", address.String()}}
 	judge := func(now time.Time, edit func(name string, data map[string]any)) []string {
 		t.Helper()
 		var items []any
@@ -50,7 +49,7 @@ func TestThatOperatorAcceptsWhatTheLabMakesInItsName(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		found, err := sidecar.Judge(strings.NewReader(string(text)), nodes, now)
+		found, err := wouldIssue(strings.NewReader(string(text)), nodes, now)
 		if err != nil {
 			t.Fatal(err)
 		}

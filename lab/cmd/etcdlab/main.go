@@ -3,15 +3,20 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
+	"path/filepath"
 	"runtime"
 
 	"github.com/spf13/cobra"
+	"google.golang.org/grpc/grpclog"
 
 	"github.com/openshift/cluster-etcd-operator/lab/preflight"
 	"github.com/openshift/cluster-etcd-operator/lab/session"
+	"github.com/openshift/cluster-etcd-operator/lab/today"
 )
 
 // Exit statuses.
@@ -24,9 +29,15 @@ func init() {
 	// The lab's life hangs on the thread that starts it: the first one, which
 	// lives as long as this process.
 	runtime.LockOSThread()
+	// A package of the API server turns on a warning for each connection to etcd.
+	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, os.Stderr))
 }
 
 func main() {
+	if filepath.Base(os.Args[0]) == today.Program {
+		inside(today.NewCommand(context.Background()).Execute())
+		return
+	}
 	if len(os.Args) > 1 {
 		switch os.Args[1] {
 		case session.InnerSubcommand:

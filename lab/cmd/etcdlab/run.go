@@ -22,6 +22,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/control"
 	"github.com/openshift/cluster-etcd-operator/lab/history"
 	"github.com/openshift/cluster-etcd-operator/lab/oracle"
+	"github.com/openshift/cluster-etcd-operator/lab/parts"
 	"github.com/openshift/cluster-etcd-operator/lab/plane"
 	"github.com/openshift/cluster-etcd-operator/lab/player"
 	"github.com/openshift/cluster-etcd-operator/lab/report"
@@ -282,7 +283,7 @@ func (o *runOptions) findOperator() error {
 			return usageError{fmt.Errorf("no operator is built: run `make build`, or give --operator-binary (%w)", err)}
 		}
 	}
-	lab := session.Options{Operator: o.operator}
+	lab := session.Options{Options: plane.Options{Operator: o.operator}}
 	if err := findOperator(&lab); err != nil {
 		return err
 	}
@@ -319,6 +320,12 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 	if err := provideMachineSet(ctx, s.MachineSet); err != nil {
 		return oracle.Verdict{}, err
 	}
+	if s.NextEtcd != "" {
+		var err error
+		if lab.NextEtcd, err = parts.BuildEtcd(ctx, lab.Programs, s.NextEtcd, os.Stderr); err != nil {
+			return oracle.Verdict{}, fmt.Errorf("%s: next-etcd: %w", file, err)
+		}
+	}
 	claimed, err := session.Claim()
 	if err != nil {
 		return oracle.Verdict{}, err
@@ -345,7 +352,7 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 		lab.Families = append(lab.Families, plane.Family(family))
 	}
 	lab.MachineSet, lab.APIServerOperator, lab.CertificatesLive = s.MachineSet, s.APIServerOperator, time.Duration(s.CertificatesLive)
-	lab.Bootstrap, lab.FormerOperator = s.Bootstrap, s.FormerOperator
+	lab.Bootstrap, lab.Delayed, lab.FormerOperator = s.Bootstrap, s.Delayed, s.FormerOperator
 	lab.Fsync, lab.Keep = options.fsync, filepath.Join(folder, "lab")
 	if !s.ByHand {
 		lab.Operator, config.Operator = options.operator, options.operator

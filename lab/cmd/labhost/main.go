@@ -14,7 +14,7 @@ import (
 )
 
 func main() {
-	if program := filepath.Base(os.Args[0]); program == sidecar.Discover || program == sidecar.Operator || program == sidecar.Former {
+	if program := filepath.Base(os.Args[0]); program == sidecar.Discover || program == sidecar.Operator {
 		if err := sidecar.Run(program, os.Args[1:]); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)

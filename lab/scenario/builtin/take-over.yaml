@@ -1,10 +1,10 @@
 name: take-over
-about: The operator starts on a cluster of the one that OpenShift ships today; certificates, members and data stay, and each member is restarted once for the new pod.
+about: The operator starts on a cluster of the one that OpenShift ships today; certificates, members and data stay, and each member is restarted once for the new pod. Then the former operator comes back, and is taken over again.
 control-planes: 3
 former-operator: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
-deadline: 8m
+deadline: 25m
 always:
 - name: one member is away at a time
   that: healthyVoters >= 2
@@ -20,6 +20,8 @@ steps:
     command: [sh, -c, 'cluster-etcd-operator preflight --kubeconfig=$$KUBECONFIG | grep "etcd restarts once on each of master-0, master-1, master-2"']
     within: 1m
 - operator: {do: start}
+# What must-gather asks the operator.
+- run: {command: [sh, -c, 'kubectl get --kubeconfig=/dev/null --server=http://127.0.0.1:6060 --raw=/debug/pprof/ | grep -q goroutine'], within: 30s}
 - wait: {until: revision == 8, within: 2m}
 - wait:
     until: len(revisions) == 3 and all(revisions, .current == 8 and .target == 0) and healthyVoters == 3
@@ -43,13 +45,19 @@ steps:
 - run:
     command: [sh, -c, 'test "$$(stat -c %a hosts/*/root/var/lib/etcd-auto-backup | sort -u)" = 700']
     within: 10s
-# The other operator could come back, and would issue nothing.
-- run:
-    command:
-    - sh
-    - -c
-    - |
-      kubectl get secrets,configmaps -n openshift-etcd -o json | former-operator $$(kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name}={.status.addresses[?(@.type=="InternalIP")].address} {end}')
-    within: 10s
+# The way back.
+- wait:
+    until: revision == 8 and operator("Progressing").status == "False" and operator("Degraded").status == "False"
+    within: 2m
+- operator: {do: stop}
+- run: {command: [sh, -c, 'former-operator come-back etcd >> log/former-operator.log 2>&1'], within: 12m}
+- expect: {that: revision == 9}
+# Once more, now from what library-go's controllers have really left: guards, budget, installer pods, owners of fields.
+- operator: {do: start}
+- wait:
+    until: all(revisions, .current == 10 and .target == 0) and healthyVoters == 3
+    within: 6m
+- run: {command: [sh, -c, '! kubectl get pods -n openshift-etcd -l app=guard -o yaml | grep "image: former-operator"'], within: 3m}
 finally:
-- revision == 8
+- revision == 10 and budget.disruptionsAllowed == 1
+- operator("Progressing").status == "False" and operator("Degraded").status == "False"

@@ -24,7 +24,7 @@ steps:
       places=$$(grep -abo the-right-value "$$db") || exit 1
       for at in $$places; do printf T | dd of="$$db" bs=1 seek="$${at%%:*}" conv=notrunc status=none; done
     within: 20s
-- run: {command: [sh, -c, 'echo IMAGE=etcd:next > operator.environment'], within: 10s}
+- run: {command: [sh, -c, 'echo IMAGE=next-etcd > operator.environment'], within: 10s}
 - operator: {do: restart}
 - expect:
     condition: {type: ComparisonControllerDegraded, status: "True", reason: VotersDiffer, contains: the data of $damaged}

@@ -1,5 +1,3 @@
 // Package sidecar is what runs beside etcd in the pod of the operator that OpenShift ships today, and before it. It does what that
 // operator's programs do for a cluster that runs, by etcd's HTTP interface.
-//
-// judge.go says what that operator would do with the objects of a cluster if it came back.
 package sidecar

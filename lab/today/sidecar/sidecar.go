@@ -24,8 +24,6 @@ import (
 const (
 	Discover = "discover-etcd-initial-cluster"
 	Operator = "cluster-etcd-operator"
-	// Former tells people and scenarios what that operator would do if it came back.
-	Former = "former-operator"
 )
 
 const (
@@ -36,9 +34,6 @@ const (
 
 // Run is the program with that name.
 func Run(program string, arguments []string) error {
-	if program == Former {
-		return judge(arguments)
-	}
 	client, err := newClient()
 	if err != nil {
 		return err
@@ -59,20 +54,6 @@ func Run(program string, arguments []string) error {
 		}
 	}
 	return fmt.Errorf("%s %q is not played", program, arguments)
-}
-
-// judge reads objects from its input. Each argument is a node, as NAME=ADDRESS.
-func judge(arguments []string) error {
-	nodes := map[string][]string{}
-	for _, argument := range arguments {
-		name, address, _ := strings.Cut(argument, "=")
-		nodes[name] = append(nodes[name], address)
-	}
-	found, err := Judge(os.Stdin, nodes, time.Now())
-	if err == nil && len(found) > 0 {
-		err = errors.New(strings.Join(found, "\n"))
-	}
-	return err
 }
 
 func option(arguments []string, name string) string {

@@ -1,4 +1,4 @@
-package sidecar
+package today
 
 import (
 	"bytes"
@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -18,14 +17,8 @@ import (
 // signerAge is the age at which that operator replaces a signer. A certificate goes when it has spent four fifths of its life.
 const signerAge = 4 * 365 * 24 * time.Hour
 
-// served are the names by which each member is reached, besides its addresses.
-var served = []string{
-	"localhost", "etcd.kube-system.svc", "etcd.kube-system.svc.cluster.local", "etcd.openshift-etcd.svc", "etcd.openshift-etcd.svc.cluster.local",
-	"127.0.0.1", "::1",
-}
-
-// object is a Secret or a ConfigMap.
-type object struct {
+// stored is a Secret or a ConfigMap.
+type stored struct {
 	Kind     string
 	Metadata struct {
 		Name        string
@@ -36,7 +29,7 @@ type object struct {
 }
 
 // store has them by kind and name.
-type store map[string]object
+type store map[string]stored
 
 // bytes returns a value; nothing if it is not there.
 func (s store) bytes(kind, name, key string) []byte {
@@ -51,10 +44,10 @@ func (s store) bytes(kind, name, key string) []byte {
 	return []byte(text)
 }
 
-// Judge reads what `kubectl get secrets,configmaps -n openshift-etcd -o json` prints, and says what that operator would issue, or
-// could not go on without, if it came back now. nodes are the addresses of nodes by their names.
-func Judge(from io.Reader, nodes map[string][]string, now time.Time) ([]string, error) {
-	var list struct{ Items []object }
+// wouldIssue reads what `kubectl get secrets,configmaps -n openshift-etcd -o json` prints, and says what that operator would issue, or
+// could not go on without, if it came back now.
+func wouldIssue(from io.Reader, nodes []node, now time.Time) ([]string, error) {
+	var list struct{ Items []stored }
 	if err := json.NewDecoder(from).Decode(&list); err != nil {
 		return nil, fmt.Errorf("read the objects of openshift-etcd: %w", err)
 	}
@@ -99,10 +92,10 @@ func Judge(from io.Reader, nodes map[string][]string, now time.Time) ([]string, 
 		for _, client := range a.clients {
 			check(client, nil)
 		}
-		for _, node := range slices.Sorted(maps.Keys(nodes)) {
+		for _, node := range nodes {
 			for _, kind := range a.kinds {
-				name := kind + node
-				check(name, slices.Concat(served, nodes[node]))
+				name := kind + node.Name
+				check(name, append([]string{node.Address}, names...))
 				for suffix, key := range map[string]string{".crt": "tls.crt", ".key": "tls.key"} {
 					if own := s.bytes("Secret", name, key); len(own) == 0 || !bytes.Equal(own, s.bytes("Secret", "etcd-all-certs", name+suffix)) {
 						say("Secret etcd-all-certs has another %s%s: it would issue all certificates anew, or restart all members", name, suffix)
