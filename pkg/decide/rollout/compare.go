@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // Copy is what a voter holds: digests of its data at a revision, which is the same for all, and of its member list.
@@ -47,4 +49,12 @@ func deviation(equal map[string][]string, voters int) string {
 	default:
 		return strings.Join(others, ", ")
 	}
+}
+
+// VotersUpToDate reports whether every voter runs the latest revision and is healthy (rule R15.5). A node that has no voter any more
+// takes no revision, and does not count.
+func VotersUpToDate(v *facts.View) bool {
+	return v.MemberList.Holds() && v.LatestRevision != 0 && !slices.ContainsFunc(v.SortedMembers, func(m *facts.HostedMember) bool {
+		return !m.Learner && (!m.IsHealthy() || m.Node != nil && m.Node.Etcd.Revision != v.LatestRevision)
+	})
 }

@@ -38,8 +38,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	if r.Unread = !p.Snapshot.MemberList.Holds(); r.Unread {
 		return r
 	}
-	view := facts.NewView(&p.Snapshot)
-	if c.work.begin(&p.Snapshot, p.Rollout.Reason, view.HealthyVoters == view.Voters) {
+	if c.work.begin(p) {
 		// It may take minutes, and conditions are written meanwhile.
 		go c.compare(ctx, p)
 	}

@@ -48,6 +48,7 @@ type scene struct {
 	// away is the place of a member that does not answer, and lost that of one without a pod; -1 for none.
 	away, lost    int
 	defragmenting facts.MemberID
+	upgrading     bool
 }
 
 // podOf is the ConfigMap with the pod of a revision.
@@ -118,7 +119,11 @@ func (s *scene) pass() reason.Reason {
 	seen.Leader = list.Members[0].ID
 	s.work.Tell(&seen)
 	d := decide.About(seen)
-	s.source.Publish(pass.Pass{Decisions: d, Etcd: etcd})
+	p := pass.Pass{Decisions: d, Etcd: etcd}
+	if s.upgrading {
+		passtest.ShowVersions(&p, "operator")
+	}
+	s.source.Publish(p)
 	syncing := factory.NewSyncContext("test", events.NewInMemoryRecorder("test", clock.RealClock{}))
 	defer syncing.Queue().ShutDown()
 	if err := s.act(s.Context(), syncing); err != nil {
@@ -184,6 +189,12 @@ func TestVotersAreComparedBeforeAndAfterEachThatGetsAnotherEtcd(t *testing.T) {
 		if s.hashes != 3*3 {
 			s.Errorf("databases were read %d times", s.hashes)
 		}
+	})
+	run(t, "the operator restarts after the last one got another etcd", func(s *scene) {
+		s.runs, s.upgrading = [3]int{newRevision, newRevision, newRevision}, true
+		s.etcd.Damage(s.T, s.member(0))
+		s.expect(reason.RevisionsCurrent, reason.RevisionsCurrent)
+		s.degraded(reason.VotersDiffer, "the data of node-a")
 	})
 	run(t, "not beside a defragmentation", func(s *scene) {
 		s.runs = [3]int{oldRevision, newRevision, newRevision}

@@ -13,6 +13,8 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
 const (
@@ -114,12 +116,14 @@ func runningIn(s *facts.Snapshot) string {
 	return fmt.Sprint(s.ClusterID, s.MemberDigest(), s.LatestRevision, revisions)
 }
 
-// begin reports whether the voters are to be compared now: a rollout waits for it, or has just ended.
-func (w *Work) begin(s *facts.Snapshot, rollout reason.Reason, allHealthy bool) bool {
+// begin reports whether the voters are to be compared now: a rollout waits for it, or has just ended. An operator that was
+// restarted learns the second from the old version of the ClusterOperator.
+func (w *Work) begin(p *pass.Pass) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	waits := rollout == reason.WaitingForComparison || rollout == reason.VotersDiffer
-	ended := rollout == reason.RevisionsCurrent && (w.due || w.deviation != "") && allHealthy
+	s := &p.Snapshot
+	waits := p.Rollout.Reason == reason.WaitingForComparison || p.Rollout.Reason == reason.VotersDiffer
+	ended := (w.due || w.deviation != "" || p.Upgrading()) && rollout.VotersUpToDate(facts.NewView(s))
 	wanted := (waits || ended) && !w.stillCounts(s)
 	if w.busy || !wanted || s.Defragmenting != 0 || w.clock.Now().Before(w.retryAt) {
 		return false
@@ -141,7 +145,7 @@ func (w *Work) end(s *facts.Snapshot, deviation string, err error) {
 }
 
 // told is what people should know, and when the next pass must begin at the latest.
-func (w *Work) told(s *facts.Snapshot, rollout reason.Finding) (all []reason.Finding, next time.Time) {
+func (w *Work) told(s *facts.Snapshot, step reason.Finding) (all []reason.Finding, next time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {
@@ -152,8 +156,8 @@ func (w *Work) told(s *facts.Snapshot, rollout reason.Finding) (all []reason.Fin
 		return []reason.Finding{{Reason: reason.ComparisonFailed, Other: w.failure}}, next
 	case w.comparedState == runningIn(s) && w.deviation != "":
 		return []reason.Finding{{Reason: reason.VotersDiffer, Subject: w.deviation}}, next
-	case rollout.Reason == reason.WaitingForComparison:
-		return []reason.Finding{rollout}, next
+	case step.Reason == reason.WaitingForComparison:
+		return []reason.Finding{step}, next
 	}
 	return nil, next
 }

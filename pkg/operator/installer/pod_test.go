@@ -120,6 +120,7 @@ func TestTheTrialRunsTheRevisionsEtcd(t *testing.T) {
 	p := members()
 	p.Snapshot = factstest.New(
 		factstest.Member("a", func(m *facts.Member) { m.Version = "3.5.30" }),
+		factstest.Member("c", func(m *facts.Member) { m.Version = "" }),
 		factstest.Status("c", func(s *facts.NodeStatus) { s.Current-- }),
 	)
 	p.Snapshot.ClusterID = 1

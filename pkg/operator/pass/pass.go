@@ -2,7 +2,10 @@ package pass
 
 import (
 	"context"
+	"slices"
+
 	"errors"
+	configv1 "github.com/openshift/api/config/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -23,6 +26,15 @@ type Pass struct {
 	Faults []error
 	// Decisions hold the Snapshot, whose ObservedAt is when the pass began, and what the cores say about it.
 	decide.Decisions
+}
+
+// Upgrading reports whether ClusterOperator etcd still shows the version of an earlier release, or may do so. That of a new cluster
+// shows none.
+func (p *Pass) Upgrading() bool {
+	if operator := p.Objects.ClusterOperator; operator.Exists.Holds() && p.Snapshot.VersionCurrent.Fails() {
+		return slices.ContainsFunc(operator.Value.Status.Versions, func(v configv1.OperandVersion) bool { return v.Name == "operator" })
+	}
+	return p.Snapshot.VersionCurrent == facts.Unknown
 }
 
 // Source publishes passes.

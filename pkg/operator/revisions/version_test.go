@@ -27,6 +27,9 @@ func TestTheVersionChangesWhenEveryMemberHasItAndIsHealthy(t *testing.T) {
 		{"the voter of a node has left before the upgrade came to it", []world.Edit{latest, world.Runs(2, world.A, world.B), func(w *world.World) {
 			w.Members = w.Members[:2]
 		}}, "new"},
+		{"a learner holds nothing back", []world.Edit{world.Learner(world.D), latest, world.Runs(2, world.A, world.B, world.C)}, "new"},
+		{"nobody knows what a voter runs whose Node is gone", []world.Edit{latest, world.Runs(2, world.A, world.B), world.Orphaned(world.C, 0)}, "old"},
+		{"there is no revision yet", []world.Edit{world.Runs(0, world.A, world.B, world.C), world.Facts(func(s *facts.Snapshot) { s.LatestRevision = 0 })}, "old"},
 		{"nobody knows the members", []world.Edit{world.Facts(func(s *facts.Snapshot) { s.MemberList, s.Members = facts.Unknown, nil })}, "old"},
 	} {
 		var source passtest.Source
@@ -37,6 +40,30 @@ func TestTheVersionChangesWhenEveryMemberHasItAndIsHealthy(t *testing.T) {
 		v.SetVersion("operator", "new")
 		if got := v.GetVersions()["operator"]; got != test.want {
 			t.Errorf("%s: the version is %q, want %q", test.name, got, test.want)
+		}
+	}
+}
+
+// R15.7
+func TestAnUpgradeEndsAfterTheLastComparison(t *testing.T) {
+	for name, test := range map[string]struct {
+		shown string
+		agree facts.Fact
+		want  string
+	}{
+		"the voters agree":             {"operator", facts.True, "new"},
+		"they were not compared yet":   {"operator", facts.Unknown, ""},
+		"they differ":                  {"operator", facts.False, ""},
+		"a new cluster waits for none": {"raw-internal", facts.Unknown, "new"},
+	} {
+		p := pass.Pass{Decisions: decide.About(world.New(world.Facts(func(s *facts.Snapshot) { s.VotersAgree = test.agree })))}
+		passtest.ShowVersions(&p, test.shown)
+		var source passtest.Source
+		source.Publish(p)
+		v := versions{status.NewVersionGetter(), &source}
+		v.SetVersion("operator", "new")
+		if got := v.GetVersions()["operator"]; got != test.want {
+			t.Errorf("%s: the version is %q, want %q", name, got, test.want)
 		}
 	}
 }
