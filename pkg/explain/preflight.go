@@ -40,6 +40,9 @@ func NewPreflight(o *observe.Objects, s facts.Snapshot, faults []error) Prefligh
 	if s.Topology == facts.DualReplica {
 		p.Against = append(p.Against, "of two nodes with fencing Pacemaker runs etcd")
 	}
+	if o.ClusterVersion.Exists.Holds() && v1helpers.IsStatusConditionTrue(o.ClusterVersion.Value.Status.Conditions, configv1.OperatorProgressing) {
+		p.Against = append(p.Against, "the cluster is being upgraded: wait until ClusterVersion version is no longer Progressing")
+	}
 	p.versions(&s)
 	s.VotersAgree = facts.True
 	now := decide.About(s)
@@ -59,6 +62,14 @@ func NewPreflight(o *observe.Objects, s facts.Snapshot, faults []error) Prefligh
 		}
 	}
 	p.pods(o.Pods.Items)
+	if p.Restarts > 0 {
+		p.Changes = append(p.Changes,
+			"each control-plane node keeps hourly backups in /var/lib/etcd-auto-backup, on a tenth of its disk at most",
+			"a certificate that is missing or due is issued; this command reads none")
+		if s.Topology == facts.SingleReplica {
+			p.Changes = append(p.Changes, "the API is away while the only member restarts")
+		}
+	}
 	return p
 }
 

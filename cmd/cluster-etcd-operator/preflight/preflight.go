@@ -26,15 +26,15 @@ exit status is 0 only if nothing stands against it.
 It looks at the running cluster from a pod like the operator's, or with --must-gather at a must-gather.`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			look := fromCluster
+			read := fromCluster
 			if directory != "" {
-				look = func(context.Context, string) (*observe.Observation, error) { return fromDirectory(directory) }
+				read = func(context.Context, string) (*observe.Observation, error) { return fromDirectory(directory) }
 			}
-			seen, err := look(c.Context(), kubeconfig)
+			seen, err := read(c.Context(), kubeconfig)
 			if err != nil {
 				return err
 			}
-			return tell(c.OutOrStdout(), explain.NewPreflight(&seen.Objects, seen.Snapshot, seen.Faults))
+			return printVerdict(c.OutOrStdout(), explain.NewPreflight(&seen.Objects, seen.Snapshot, seen.Faults))
 		},
 	}
 	c.Flags().StringVar(&directory, "must-gather", "", "must-gather directory, or a tar.gz of one")
@@ -45,7 +45,7 @@ It looks at the running cluster from a pod like the operator's, or with --must-g
 func fromCluster(ctx context.Context, kubeconfig string) (*observe.Observation, error) {
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	if err != nil {
-		return nil, fmt.Errorf("find the cluster: %w", err)
+		return nil, fmt.Errorf("find the cluster (run this in a copy of the operator's pod, made by `oc debug`, or give --must-gather): %w", err)
 	}
 	seen, err := operator.Look(ctx, config)
 	return &seen, err
@@ -63,8 +63,8 @@ func fromDirectory(path string) (*observe.Observation, error) {
 	return seen, nil
 }
 
-// tell prints the lines, and returns the verdict as an error if it is no.
-func tell(to io.Writer, p explain.Preflight) error {
+// printVerdict prints the lines, and returns the verdict as an error if it is no.
+func printVerdict(to io.Writer, p explain.Preflight) error {
 	for _, part := range []struct {
 		mark  string
 		lines []string
