@@ -6,6 +6,8 @@ metadata:
   annotations:
     include.release.openshift.io/self-managed-high-availability: "true"
     include.release.openshift.io/single-node-developer: "true"
+    # The version operator adds the TLS profile of the cluster.
+    config.openshift.io/inject-tls: "true"
 data:
   config.yaml: |
     apiVersion: operator.openshift.io/v1alpha1
