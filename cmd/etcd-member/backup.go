@@ -87,6 +87,7 @@ The data of a member that is cut off may be old: then the names of the files say
 	flags.StringVar(&c.Kubernetes, "kubernetes-dir", "/etc/kubernetes", "folder with manifests and static-pod-resources")
 	flags.StringVar(&keys, "encrypt-for", "", "encrypt the files for these public keys of age, one a line")
 	flags.BoolVar(&hourly, "hourly", false, "go on making one every hour, delete old ones, and restore one a day in a trial; have a full etcd accept writes again once something was deleted")
+	flags.DurationVar(&c.TryEvery, "try-every", 0, "with --hourly, the time between two trial restores (default: a day)")
 	flags.StringVar(&result, "result", "", "file for a sentence about what was made")
 	flags.IntVar(&keep, "keep", 0, "make a folder in FOLDER, and keep as many of these backups")
 	flags.Int64Var(&gib, "keep-gib", 0, "the same, and keep as many as take so many GiB")

@@ -184,6 +184,8 @@ func TestWhenAHostRestoresABackupInATrial(t *testing.T) {
 		"the last one is of the future":           {[]Backup{hour, last}, with(func(t *Trial) { t.Proved = noon.Add(day) }), reason.TrialDue},
 		"the newest one was tried, and failed":    {[]Backup{hour, last}, with(func(t *Trial) { t.Tried = last.Name }), reason.TrialsCurrent},
 		"the one before was tried, and failed":    {[]Backup{last, hour}, with(func(t *Trial) { t.Tried = hour.Name }), reason.TrialDue},
+		"a person wants one every six hours":      {[]Backup{hour, last}, with(func(t *Trial) { t.Every, t.Proved = 6*time.Hour, noon.Add(-time.Hour) }), reason.TrialDue},
+		"the clock went back by a day":            {[]Backup{ago(-day), hour, last}, with(func(t *Trial) { t.Tried = ago(-day).Name }), reason.TrialDue},
 		"a member is away":                        {[]Backup{hour, last}, with(func(t *Trial) { t.Calm = facts.False }), reason.TrialWaitsForMembers},
 		"it is not known whether a member is":     {[]Backup{hour, last}, with(func(t *Trial) { t.Calm = facts.Unknown }), reason.TrialWaitsForMembers},
 		"less than two sizes would stay free":     {[]Backup{hour, last}, with(func(t *Trial) { t.Disk.Free = 3*gib + besides - 1 }), reason.TrialWaitsForRoom},

@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -9,8 +10,10 @@ import (
 
 // The promises of rule R16.6.
 const (
-	// TryEvery is the time between two trial restores of a host.
+	// TryEvery is the time between two trial restores of a host, unless a person sets another one.
 	TryEvery = 24 * time.Hour
+	// TryAtLeastEvery leaves a day until alert etcdTrialRestoreLate fires.
+	TryAtLeastEvery = 2 * TryEvery
 	// Memory is the part of the free memory that one may take: a half.
 	Memory = 2
 	// besides is what etcd takes besides its database, of the disk and of memory.
@@ -20,6 +23,8 @@ const (
 // Trial is what the decision about the next trial restore rests on.
 type Trial struct {
 	Situation
+	// Every is the time between two; zero for TryEvery.
+	Every time.Duration
 	// Proved is when a backup was last restored in a trial, and Tried the name of the last one that was tried at all.
 	Proved time.Time
 	Tried  string
@@ -33,6 +38,10 @@ type Trial struct {
 func Try(t Trial) (string, reason.Finding) {
 	var newest, oldest Backup
 	for _, b := range t.Backups {
+		if b.Time.After(t.Now) {
+			// The clock went back. This one would pass for the newest until the clock is there again.
+			continue
+		}
 		if newest.Name == "" || b.Time.After(newest.Time) {
 			newest = b
 		}
@@ -40,9 +49,9 @@ func Try(t Trial) (string, reason.Finding) {
 			oldest = b
 		}
 	}
-	proved := !t.Proved.Before(t.turn(TryEvery)) && !t.Proved.After(t.Now)
+	proved := !t.Proved.Before(t.turn(cmp.Or(t.Every, TryEvery))) && !t.Proved.After(t.Now)
 	// Whoever began a moment ago has better things to do. A backup that failed does not get better.
-	if len(t.Backups) == 0 || proved || newest.Name == t.Tried || t.Now.Sub(oldest.Time) < Every {
+	if newest.Name == "" || proved || newest.Name == t.Tried || t.Now.Sub(oldest.Time) < Every {
 		return "", reason.Finding{Reason: reason.TrialsCurrent}
 	}
 	if !t.Calm.Holds() {

@@ -78,6 +78,10 @@ func Keep(ctx context.Context, c Config, folder string) {
 
 // look makes a backup if one is due.
 func (c Config) look(ctx context.Context, from source, folder string) error {
+	if err := removeRests(folder); err != nil {
+		// There may be room all the same.
+		fmt.Fprintln(c.Log, err)
+	}
 	all, err := ours(folder)
 	if err != nil {
 		return err
@@ -110,6 +114,16 @@ func (c Config) look(ctx context.Context, from source, folder string) error {
 	}
 	space := fillsUp(all, made, from.room)
 	return errors.Join(err, c.tell(ctx, folder, func(s *Status) { s.Told, s.Space = say(told, nil), space }))
+}
+
+// removeRests removes what a kill or a power cut has left. It may take the room that the next backup waits for.
+func removeRests(folder string) error {
+	lock, err := files.Lock(folder)
+	if err != nil {
+		return err
+	}
+	defer lock.Close()
+	return errors.Join(clean(folder), os.RemoveAll(filepath.Join(folder, trialFolder)))
 }
 
 // fillsUp costs etcd nothing, since each backup is read anyway (rule R18.3).
@@ -196,8 +210,11 @@ func (c Config) tell(ctx context.Context, folder string, change func(*Status)) e
 		return err
 	}
 	next.Newest = nil
-	if len(all) > 0 {
-		next.Newest = all[len(all)-1].Manifest
+	for _, b := range all {
+		// After the clock went back, one of the future would hide that later ones fail.
+		if next.Newest == nil || !b.Manifest.Time.After(c.Now().Add(lookEvery)) {
+			next.Newest = b.Manifest
+		}
 	}
 	for _, told := range []struct{ last, next Told }{{last.Told, next.Told}, {last.Trial.Told, next.Trial.Told}} {
 		if told.last.Message != told.next.Message {

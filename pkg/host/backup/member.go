@@ -9,6 +9,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
+	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -68,6 +70,28 @@ func (c Config) ask(ctx context.Context, client *etcdclient.Client) source {
 	return s
 }
 
+// errSilent: the database is in use, so its file cannot be copied.
+var errSilent = errors.New("etcd runs, but does not answer")
+
+// findSource returns the member, or its files if it does not run. While etcd starts or ends, as in a rollout, it holds its database and
+// does not listen. That is waited for.
+func (c Config) findSource(ctx context.Context, client *etcdclient.Client) (source, error) {
+	const pause, longest = 2 * time.Second, time.Minute
+	for waited := time.Duration(0); ; waited += pause {
+		from := c.ask(ctx, client)
+		if from.silence == nil {
+			return from, nil
+		}
+		from, err := fromFiles(c.DataDirectory, from.silence)
+		// gRPC keeps only the text of the cause.
+		if !errors.Is(err, errSilent) || !strings.Contains(err.Error(), unix.ECONNREFUSED.Error()) || waited >= longest {
+			return from, err
+		}
+		fmt.Fprintln(c.Log, "waiting for etcd, which starts or ends")
+		time.Sleep(pause)
+	}
+}
+
 // fromFiles makes a source of the files of a member that does not run.
 func fromFiles(directory string, silence error) (source, error) {
 	data, err := start.ReadData(directory)
@@ -81,7 +105,7 @@ func fromFiles(directory string, silence error) (source, error) {
 	}
 	defer file.Close()
 	if isOpen(file) {
-		return source{}, fmt.Errorf("etcd runs, but does not answer: %w", silence)
+		return source{}, fmt.Errorf("%w: %w", errSilent, silence)
 	}
 	return source{
 		silence: silence,

@@ -43,6 +43,8 @@ type Config struct {
 	// Restore restores a backup into a folder that does not exist yet, and has etcd serve it there to nobody else. An error says what is
 	// wrong with it. Only Keep needs it.
 	Restore func(ctx context.Context, b Backup, folder string) error
+	// TryEvery is the time between two of these trials; zero for a day.
+	TryEvery time.Duration
 	// Now tells the time of a backup.
 	Now func() time.Time
 	// Log takes a line for each step.
@@ -54,12 +56,9 @@ type Config struct {
 func Take(ctx context.Context, c Config, folder string) (Backup, error) {
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS})
 	defer client.Close()
-	from := c.ask(ctx, client)
-	if from.silence != nil {
-		var err error
-		if from, err = fromFiles(c.DataDirectory, from.silence); err != nil {
-			return Backup{}, err
-		}
+	from, err := c.findSource(ctx, client)
+	if err != nil {
+		return Backup{}, err
 	}
 	return c.take(ctx, from, folder, false)
 }

@@ -50,7 +50,7 @@ func (c Config) try(ctx context.Context, from source, folder string) error {
 	if err != nil {
 		return err
 	}
-	name, finding := decide.Try(decide.Trial{Situation: s, Proved: last.Trial.At, Tried: last.Trial.Tried, Calm: from.calm(ctx), Memory: freeMemory()})
+	name, finding := decide.Try(decide.Trial{Situation: s, Every: c.TryEvery, Proved: last.Trial.At, Tried: last.Trial.Tried, Calm: from.calm(ctx), Memory: freeMemory()})
 	if name == "" {
 		if finding.Reason == reason.TrialsCurrent {
 			return nil
@@ -79,10 +79,6 @@ func (c Config) try(ctx context.Context, from source, folder string) error {
 
 // restoreAside restores a backup beside everything else, and leaves nothing of it. It gives up when the members need the host.
 func (c Config) restoreAside(ctx context.Context, from source, b Backup, work string) error {
-	// A power cut may have left one.
-	if err := os.RemoveAll(work); err != nil {
-		return fmt.Errorf("remove the rest of an earlier trial: %w", err)
-	}
 	defer os.RemoveAll(work)
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)

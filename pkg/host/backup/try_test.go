@@ -101,3 +101,38 @@ func TestATrialRestoreGivesWayToTheMembers(t *testing.T) {
 		}
 	})
 }
+
+func TestAPersonSetsTheTimeBetweenTrialRestores(t *testing.T) {
+	h, tried := trying(t, func(context.Context) error { return nil })
+	h.TryEvery = 2 * time.Hour
+	for range 6 {
+		h.pass(t, time.Hour)
+	}
+	if len(*tried) != 4 {
+		t.Errorf("six hours later these were tried: %v", *tried)
+	}
+}
+
+func TestBackupsAndTrialsGoOnWhenTheClockWentBackByADay(t *testing.T) {
+	h, _ := trying(t, func(context.Context) error { return nil })
+	for range 5 {
+		h.pass(t, time.Hour)
+	}
+	h.pass(t, -24*time.Hour)
+	h.pass(t, time.Hour)
+	if s := h.status(t); !s.Newest.Time.Equal(h.now) || s.Trial.Proved != s.Newest.Name {
+		t.Errorf("at %s the newest is %s, and %s was restored", h.now, s.Newest.Name, s.Trial.Proved)
+	}
+}
+
+func TestWhatAPowerCutLeftGoesAlthoughThereIsNoRoomForABackup(t *testing.T) {
+	h, _ := trying(t, func(context.Context) error { return nil })
+	rest := filepath.Join(h.folder, unfinished+"2026-03-01_133000")
+	write(t, filepath.Join(rest, "snapshot"), "half of it")
+	write(t, filepath.Join(h.folder, trialFolder, "db"), "half of it")
+	h.from.database = 1 << 60
+	h.pass(t, time.Hour)
+	if s := h.status(t); s.Reason != reason.BackupWaitsForRoom || files.Exists(rest) {
+		t.Errorf("%s, and the rest is there: %t", s.Reason, files.Exists(rest))
+	}
+}

@@ -99,6 +99,9 @@ func (s Settings) fill(container map[string]any) {
 	container["image"] = s.Image
 	fill(container["args"], strings.NewReplacer("LOG_LEVEL", s.LogLevel, "ADDRESS_FAMILY", s.Family,
 		"TLS_MIN_VERSION", s.MinTLSVersion, "CIPHER_SUITES", strings.Join(s.CipherSuites, ",")))
+	if container["name"] == "etcd-backup" && s.TryEvery != 0 {
+		container["args"] = []any{"--try-every=" + s.TryEvery.String()}
+	}
 	if container["name"] != etcdContainer {
 		return
 	}

@@ -180,3 +180,18 @@ func TestEqualSettingsGiveEqualBytes(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTimeBetweenTrialRestoresReachesThePodOrIsRefused(t *testing.T) {
+	for text, valid := range map[string]bool{"1h": true, "48h": true, "59m": false, "49h": false, "daily": false, "": false} {
+		settings, err := settingsFrom(cluster(func(o *observe.Objects) { o.Etcd.Value.Annotations = map[string]string{tryEvery: text} }), "image")
+		if !valid {
+			if err == nil || !strings.Contains(err.Error(), tryEvery) {
+				t.Errorf("%q: got %v", text, err)
+			}
+			continue
+		}
+		if pod, _ := Pod(settings); strings.Count(pod, "--try-every="+text) != 1 {
+			t.Errorf("%q is not in the pod once: %v", text, err)
+		}
+	}
+}

@@ -9,10 +9,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	configv1 "github.com/openshift/api/config/v1"
 	operatorv1 "github.com/openshift/api/operator/v1"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -28,6 +30,8 @@ type Settings struct {
 	// MinTLSVersion is TLS1.2 or TLS1.3. CipherSuites are those for TLS 1.2, by the names of Go.
 	MinTLSVersion string
 	CipherSuites  []string
+	// TryEvery is the time between two trial restores; zero if nobody has set one.
+	TryEvery time.Duration
 }
 
 type variable struct{ name, value string }
@@ -50,6 +54,8 @@ func (s Settings) variables() []variable {
 const (
 	gibibyte     = 1 << 30
 	defaultQuota = 8
+	// tryEvery is an annotation of the etcd resource, whose spec has no field for it.
+	tryEvery = "etcd.openshift.io/trial-restore-every"
 )
 
 // errUnread says that a revision must wait for a fact (rule R13.1).
@@ -79,6 +85,12 @@ func settingsFrom(o *observe.Objects, image string) (Settings, error) {
 	}
 	if isSlow(spec.HardwareSpeed, platform) {
 		s.Heartbeat, s.Election = 500, 2500
+	}
+	if text, set := o.Etcd.Value.Annotations[tryEvery]; set {
+		if s.TryEvery, err = time.ParseDuration(text); err != nil || s.TryEvery < backup.Every || s.TryEvery > backup.TryAtLeastEvery {
+			return Settings{}, fmt.Errorf("annotation %s of the etcd resource is %q: set it to a time from %.0fh to %.0fh, or remove it",
+				tryEvery, text, backup.Every.Hours(), backup.TryAtLeastEvery.Hours())
+		}
 	}
 	s.MinTLSVersion, s.CipherSuites, err = security(spec)
 	return s, err
