@@ -325,7 +325,7 @@ func (b *builder) quorumHeld() Quorum {
 		return Quorum{facts.Unknown, Finding{rule, quorumUnknown, strings.Join(why, ": ")}, keepAllUnsure}
 	}
 	return Quorum{facts.False, Finding{rule, quorumLost, message}, fmt.Sprintf(
-		"%sbring hosts back until %d of %d voters answer, and %s; if so many hosts are lost for ever, restore the cluster from a backup of etcd", work, need, v.Voters, keepAll)}
+		"%sbring hosts back until %d of %d voters answer, and %s; if so many hosts are lost for ever, run quorum-restore.sh on one that is left, or cluster-restore.sh with a backup", work, need, v.Voters, keepAll)}
 }
 
 // careful is a Reason's remedy, with nothing of a member deleted without quorum, nor while its node is being worked on: a

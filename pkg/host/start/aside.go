@@ -3,6 +3,7 @@ package start
 import (
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -16,7 +17,7 @@ const aside = "member-removed-archive-"
 
 // setAside renames the data in a data directory, and then deletes what was set aside before. If the disk has no room for as
 // much again, it deletes the new copy too: the cluster has the data, and a full disk would stop the new member.
-func setAside(directory string, now time.Time) error {
+func setAside(directory string, now time.Time, log io.Writer) error {
 	older, err := filepath.Glob(filepath.Join(directory, aside+"*"))
 	if err != nil {
 		return fmt.Errorf("list data that were set aside: %w", err)
@@ -25,6 +26,7 @@ func setAside(directory string, now time.Time) error {
 	if err := os.Rename(filepath.Join(directory, memberFolder), kept); err != nil {
 		return fmt.Errorf("set data aside: %w", err)
 	}
+	fmt.Fprintf(log, "the log and the database of the former member are in %s\n", kept)
 	for _, folder := range older {
 		if err := os.RemoveAll(folder); err != nil {
 			return fmt.Errorf("delete data that were set aside before: %w", err)
@@ -33,6 +35,7 @@ func setAside(directory string, now time.Time) error {
 	if enough, err := hasRoomFor(kept); err != nil || enough {
 		return err
 	}
+	fmt.Fprintf(log, "%s is deleted: it leaves no room for the data of the new member\n", kept)
 	if err := os.RemoveAll(kept); err != nil {
 		return fmt.Errorf("delete data that leave no room for new ones: %w", err)
 	}
@@ -44,14 +47,14 @@ const emptyDatabase = 256 << 10
 
 // clearForJoin takes away a database without a log, which etcd would take for its own. A first start that was broken off leaves an
 // empty one: etcd gets data only once it has a log. Any other may be the only copy, and is set aside (invariant I14).
-func clearForJoin(directory string, now time.Time) error {
+func clearForJoin(directory string, now time.Time, log io.Writer) error {
 	rest := filepath.Join(directory, memberFolder)
 	size, err := sizeOf(filepath.Join(rest, "snap"))
 	if err != nil {
 		return err
 	}
 	if size > emptyDatabase {
-		return setAside(directory, now)
+		return setAside(directory, now, log)
 	}
 	if err := os.RemoveAll(rest); err != nil {
 		return fmt.Errorf("remove the rest of a first start: %w", err)

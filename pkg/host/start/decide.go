@@ -74,6 +74,9 @@ type Decision struct {
 	Reason string
 }
 
+// noQuorum is for whoever finds a host without data and no API server to ask.
+const noQuorum = "; if quorum is lost for good, quorum-restore.sh names the host that can go on"
+
 // Decide returns how the member starts (rule R12.2, invariant I16). The order of the questions matters:
 //
 //  1. If the disk is not mounted, the directory in its place is empty or has old data. A voter that starts on it has
@@ -97,9 +100,9 @@ func Decide(s Situation) Decision {
 	case s.List == nil && s.Data.Condition == Readable:
 		return Decision{StartOnData, "no endpoint gives a member list; etcd starts on its data"}
 	case s.List == nil && s.Data.Condition == Damaged:
-		return Decision{Wait, "the data cannot be read, and no endpoint gives a member list that tells what they were"}
+		return Decision{Wait, "the data cannot be read, and no endpoint gives a member list that tells what they were" + noQuorum}
 	case s.List == nil:
-		return Decision{Wait, "there are no data, and no endpoint gives a member list to join"}
+		return Decision{Wait, "there are no data, and no endpoint gives a member list to join" + noQuorum}
 	case s.Data.Condition == Readable:
 		return s.withData()
 	}

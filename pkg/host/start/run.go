@@ -87,7 +87,7 @@ func Run(ctx context.Context, c Config) error {
 			}
 			rest(ctx)
 		case SetAside:
-			if err := setAside(c.DataDirectory, c.Now()); err != nil {
+			if err := setAside(c.DataDirectory, c.Now(), c.Log); err != nil {
 				return err
 			}
 		case StartOnData, Join:
@@ -199,7 +199,7 @@ func (c Config) start(ctx context.Context, s Situation, d Decision, last started
 		return fmt.Errorf("make the data directory: %w", err)
 	}
 	if d.Step == Join {
-		if err := clearForJoin(c.DataDirectory, c.Now()); err != nil {
+		if err := clearForJoin(c.DataDirectory, c.Now(), c.Log); err != nil {
 			return err
 		}
 	}

@@ -81,6 +81,13 @@ func TestConditionsOfWaits(t *testing.T) {
 		"a voter reboots where there are no Machines": {
 			[]factstest.Edit{factstest.NoMachineAPI(), factstest.HostDead(factstest.B, time.Minute)}, asExpected, reason.NodeOfLostMemberRemains, 5 * time.Minute,
 		},
+		"a voter with damaged data waits to be mended": {
+			[]factstest.Edit{factstest.Unhealthy(factstest.B, time.Minute), func(w *factstest.World) {
+				pod := &w.Node(factstest.B).Etcd
+				pod.LostData, pod.DataDamaged = w.Member(factstest.B).ID, true
+			}},
+			reason.WaitingToMendMember, asExpected, never,
+		},
 		"a spare learner": {
 			[]factstest.Edit{factstest.Voter(factstest.D), factstest.Learner(factstest.E)}, asExpected, asExpected, never,
 		},
