@@ -57,7 +57,7 @@ func restoring(command *cobra.Command) *cobra.Command {
 	}
 	flags := command.Flags()
 	addTLS(flags, &c.TLS)
-	flags.BoolVar(&c.DryRun, "dry-run", false, "check and restore everything, and change nothing")
+	flags.BoolVar(&c.DryRun, "dry-run", false, "check and restore everything, say what would be lost and how long it would take, and change nothing")
 	flags.StringSliceVar(&c.Lost, "lost", nil, "a host that is switched off, and stays so until the restored cluster has all members")
 	flags.StringVar(&c.Node, "name", "", "name of the member on this host; if empty, that in its certificate's file name")
 	flags.StringVar(&c.Endpoint, "endpoint", local, "client URL of the member on this host")

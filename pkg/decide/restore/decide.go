@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -19,6 +20,8 @@ type Host struct {
 	Lost bool
 	// Revision is that of its data; 0 if it does not tell.
 	Revision int64
+	// Recorded is the highest revision that it has on record, of whichever cluster; 0 if it does not tell.
+	Recorded int64
 }
 
 // Situation is what the decision rests on.
@@ -29,9 +32,10 @@ type Situation struct {
 	Others []Host
 	// Free is what the disk with the data has, and Need what the restore takes, in bytes.
 	Free, Need int64
-	// Own: the data of this host are restored, up to Revision, since the cluster has lost quorum and there is no good backup.
-	Own      bool
-	Revision int64
+	// Own: the data of this host are restored, since the cluster has lost quorum and there is no good backup.
+	Own bool
+	// Revision and Recorded are those of this host.
+	Revision, Recorded int64
 }
 
 // Step is what happens next.
@@ -69,11 +73,15 @@ func Decide(s Situation) Decision {
 		next := max(0, slices.IndexFunc(s.Others, func(h Host) bool { return !h.Runs.Holds() }))
 		return Decision{Step: Remove, Member: s.Others[next].Member, Why: []reason.Finding{{Reason: reason.RestoreRemovesMember, Subject: s.Others[next].Name}}}
 	}
+	if s.Own && len(s.Others) > 0 {
+		// What else is in the way matters only on that host.
+		if best := slices.MaxFunc(s.Others, func(a, b Host) int { return cmp.Compare(a.Revision, b.Revision) }); best.Revision > s.Revision {
+			return Decision{Step: Refuse, Why: []reason.Finding{{Reason: reason.LaterDataElsewhere, Subject: best.Name, Have: int(best.Revision), Need: int(s.Revision)}}}
+		}
+	}
 	var why []reason.Finding
 	for _, h := range s.Others {
 		switch {
-		case s.Own && h.Revision > s.Revision:
-			why = append(why, reason.Finding{Reason: reason.LaterDataElsewhere, Subject: h.Name, Have: int(h.Revision), Need: int(s.Revision)})
 		case h.Runs.Holds():
 			why = append(why, reason.Finding{Reason: reason.RestoreWaitsForHost, Subject: h.Name})
 		case !h.Runs.Fails() && !h.Lost:
@@ -84,6 +92,20 @@ func Decide(s Situation) Decision {
 		return Decision{Step: Refuse, Why: why}
 	}
 	return Decision{Step: Restore, Why: []reason.Finding{{Reason: reason.RestorePossible}}}
+}
+
+// Newest returns the highest revision that any host remembers, and the hosts that may know a higher one and do not tell.
+func Newest(s Situation) (revision int64, silent []string) {
+	revision = max(s.Revision, s.Recorded)
+	for _, h := range s.Others {
+		told := max(h.Revision, h.Recorded)
+		revision = max(revision, told)
+		// With quorum this host has all that was acknowledged.
+		if told == 0 && !s.Quorum.Holds() {
+			silent = append(silent, h.Name)
+		}
+	}
+	return revision, silent
 }
 
 func mebibytes(bytes int64) int {

@@ -38,6 +38,9 @@ func TestWhatHappensNext(t *testing.T) {
 		"the disk is full, and nothing is taken from the cluster": {facts.True, []Host{host(1, on)}, 0, "Refuse [RestoreWaitsForRoom ]", false},
 		"own data, while the cluster has quorum":                  {facts.True, []Host{host(1, on)}, 1, "Refuse [QuorumNotLost ]", true},
 		"own data, and another host has later ones":               {facts.False, []Host{later(host(1, on))}, 1, "Refuse [LaterDataElsewhere master-1]", true},
+		"T7 of two hosts with later data the best is named":       {facts.False, []Host{later(host(1, on)), {Name: "best", Revision: 12}}, 1, "Refuse [LaterDataElsewhere best]", true},
+		"own data, and another host has the same":                 {facts.False, []Host{{Runs: off, Revision: 10}}, 1, "Restore [RestorePossible ]", true},
+		"own data of the only host":                               {facts.False, nil, 1, "Restore [RestorePossible ]", true},
 		"a backup, and another host has later data":               {facts.False, []Host{later(lost(host(1, silent)))}, 1, "Restore [RestorePossible ]", false},
 	} {
 		d := Decide(Situation{Quorum: test.quorum, Others: test.others, Free: test.free, Need: 1, Own: test.own, Revision: 10})
@@ -58,6 +61,19 @@ func TestWhatHappensNext(t *testing.T) {
 	for _, entry := range reason.Entries {
 		if entry.Group == "Restores" && !seen[entry.Reason] {
 			t.Errorf("no situation has %s", entry.Reason)
+		}
+	}
+}
+
+func TestTheNewestRevisionThatAnyHostRemembers(t *testing.T) {
+	for want, s := range map[string]Situation{
+		"2 []":  {Revision: 2, Recorded: 1, Quorum: facts.True, Others: []Host{{Name: "a"}}},
+		"3 [a]": {Revision: 2, Recorded: 3, Others: []Host{{Name: "a"}, {Name: "b", Revision: 1}}},
+		"4 []":  {Revision: 2, Others: []Host{{Name: "a", Revision: 4}, {Name: "b", Recorded: 3}}},
+		"5 []":  {Revision: 2, Others: []Host{{Name: "a", Revision: 4, Recorded: 5}}},
+	} {
+		if got := fmt.Sprint(Newest(s)); got != want {
+			t.Errorf("%+v: got %s, want %s", s, got, want)
 		}
 	}
 }

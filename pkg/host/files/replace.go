@@ -139,9 +139,9 @@ func Exists(path string) bool {
 	return !errors.Is(err, fs.ErrNotExist)
 }
 
-// Sync brings the names in a folder to the disk.
-func Sync(folder string) error {
-	file, err := os.Open(folder)
+// Sync brings the names in a folder, or the content of a file, to the disk.
+func Sync(path string) error {
+	file, err := os.Open(path)
 	if err != nil {
 		return err
 	}

@@ -39,12 +39,14 @@ func (r *restoring) situation(ctx context.Context) (s decide.Situation, list *et
 		return s, nil, fmt.Errorf("read free space: %w", err)
 	}
 	s.Free, s.Need, s.Own = int64(disk.Bavail)*disk.Bsize, r.need, r.own
-	if list = r.list(ctx); list == nil {
-		if _, status, err := r.client.Status(ctx, r.Endpoint); err == nil {
-			s.Revision = status.Revision
-		} else if r.own {
-			s.Revision = revisionOf(r.DataDirectory)
-		}
+	list = r.list(ctx)
+	s.Recorded = r.last.MaxRevision
+	if _, status, err := r.client.Status(ctx, r.Endpoint); err == nil {
+		s.Revision = status.Revision
+	} else {
+		s.Revision = r.stored()
+	}
+	if list == nil {
 		s.Others, err = r.remembered(ctx)
 		return s, nil, err
 	}
@@ -101,6 +103,7 @@ func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
 	}
 	var asked sync.WaitGroup
 	for i := range others {
+		asked.Go(func() { others[i].Recorded = r.recorded(ctx, addresses[i]) })
 		asked.Go(func() {
 			others[i].Runs, others[i].Revision = r.runs(ctx, addresses[i])
 			if _, status, err := r.client.Status(ctx, urlOf(addresses[i], clientPort)); err == nil {
@@ -110,6 +113,15 @@ func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
 	}
 	asked.Wait()
 	return others, nil
+}
+
+// recorded asks a host for the highest revision that it has on record; 0 if it does not tell.
+func (r *restoring) recorded(ctx context.Context, address string) int64 {
+	var told start.Revision
+	if config, err := r.TLS.Load(); err == nil {
+		_ = serve.Ask(ctx, address, "/revision", config, &told)
+	}
+	return told.MaxRevision
 }
 
 // nameOf finds the name of a member in the backup. A later one has only its address.
@@ -165,6 +177,7 @@ func (r *restoring) ask(ctx context.Context) error {
 	if d.Step == decide.Refuse {
 		return refusal(d.Why)
 	}
+	r.newest, r.silent = decide.Newest(s)
 	for _, h := range s.Others {
 		if s.Quorum.Holds() {
 			fmt.Fprintf(r.Out, "The old cluster still serves. The member on %s will be removed from it.\n", h.Name)

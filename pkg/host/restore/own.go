@@ -2,6 +2,7 @@ package restore
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -10,9 +11,10 @@ import (
 
 // askForOwn refuses before anything is copied. The copy, its backup and what is restored from that are on the disk together.
 func (r *restoring) askForOwn(ctx context.Context) error {
-	info, err := os.Stat(filepath.Join(r.DataDirectory, "member", "snap", "db"))
+	info, err := os.Stat(databaseIn(r.DataDirectory))
 	if err != nil {
-		return fmt.Errorf("find the data of this host: %w", err)
+		// The refusal names a host that has some.
+		return errors.Join(fmt.Errorf("find the data of this host: %w", err), r.ask(ctx))
 	}
 	r.need = 4*info.Size() + 2*logs
 	return r.ask(ctx)
@@ -22,9 +24,6 @@ func (r *restoring) askForOwn(ctx context.Context) error {
 // the data themselves keep the id of the old cluster, in which the others could go on.
 func (r *restoring) saveOwn(ctx context.Context) error {
 	fmt.Fprintln(r.Out, "Copying the data of this host...")
-	if err := os.RemoveAll(r.Backup); err != nil {
-		return fmt.Errorf("remove the rest of an earlier restore: %w", err)
-	}
 	data := filepath.Join(r.Backup, "data")
 	// Without quorum, etcd writes no more than who wants to lead.
 	if err := os.CopyFS(filepath.Join(data, "member"), os.DirFS(filepath.Join(r.DataDirectory, "member"))); err != nil {
@@ -34,7 +33,7 @@ func (r *restoring) saveOwn(ctx context.Context) error {
 		return write(filepath.Join(r.Backup, "snapshot_own.db"), func(to io.Writer) error { return r.client.Snapshot(ctx, endpoint, to) })
 	}, "--force-new-cluster")
 	if err != nil {
-		return fmt.Errorf("read the data of this host: %w", err)
+		return fmt.Errorf("read the data of this host (if only their log is damaged, cluster-backup.sh makes a backup of them that can be restored): %w", err)
 	}
 	return os.RemoveAll(data)
 }

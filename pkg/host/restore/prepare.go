@@ -3,16 +3,11 @@ package restore
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"io"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
-	"syscall"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
@@ -29,22 +24,13 @@ const (
 
 // prepare restores the backup beside the data, and sees that etcd serves it.
 func (r *restoring) prepare(ctx context.Context) error {
+	r.tellLoss()
 	fmt.Fprintln(r.Out, "Restoring it beside the present data, while the old cluster goes on...")
 	work := filepath.Join(r.DataDirectory, unfinished)
-	if err := os.RemoveAll(work); err != nil {
-		return fmt.Errorf("remove the rest of an earlier restore: %w", err)
-	}
-	highest := max(r.contents.Revision, r.last.MaxRevision, int64(r.last.MaxRaftIndex))
-	if _, status, err := r.client.Status(ctx, r.Endpoint); err == nil {
-		highest = max(highest, status.Revision)
-	} else if r.last.MaxRevision == 0 {
-		// The record is lost. The data know it as well, but take long to read.
-		highest = max(highest, revisionOf(r.DataDirectory))
-	}
-	highest += margin
+	highest := max(r.contents.Revision, r.newest, int64(r.last.MaxRaftIndex)) + margin
 	peer := urlOf(r.address, peerPort)
-	err := r.run(ctx, "etcdutl", "snapshot", "restore", filepath.Join(r.Backup, r.backup.Snapshot),
-		"--data-dir="+work, "--name="+r.Node, "--initial-cluster="+r.Node+"="+peer, "--initial-advertise-peer-urls="+peer,
+	err := r.unpack(ctx, filepath.Join(r.Backup, r.backup.Snapshot), work, r.Out,
+		"--name="+r.Node, "--initial-cluster="+r.Node+"="+peer, "--initial-advertise-peer-urls="+peer,
 		// The id of the cluster comes from it.
 		"--initial-cluster-token="+rand.Text(),
 		// Whoever has read anything before reads everything anew.
@@ -62,7 +48,11 @@ func (r *restoring) prepare(ctx context.Context) error {
 	}
 	slices.Sort(r.next.Cluster.Former)
 	r.next.Cluster.Former = slices.Compact(r.next.Cluster.Former)
-	return r.try(ctx, work)
+	fmt.Fprintln(r.Out, "Checking that etcd serves it...")
+	began := r.Now()
+	err = r.try(ctx, work)
+	r.startTook = r.Now().Sub(began)
+	return err
 }
 
 // try lets etcd serve the restored data on ports of its own, and notes whose place this cluster takes.
@@ -110,15 +100,3 @@ func (r *restoring) manifestCluster() string {
 }
 
 func (r *restoring) program(name string) string { return filepath.Join(r.HostFolder, "bin", name) }
-
-// run runs a program of etcd's image, which the member has brought to this host. An error has its last words.
-func (r *restoring) run(ctx context.Context, name string, arguments ...string) error {
-	command := exec.CommandContext(ctx, r.program(name), arguments...)
-	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	output, err := command.CombinedOutput()
-	if err == nil {
-		return nil
-	}
-	lines := strings.Split(strings.TrimSpace(string(output)), "\n")
-	return errors.Join(ctx.Err(), fmt.Errorf("%s (%w)", lines[len(lines)-1], err))
-}

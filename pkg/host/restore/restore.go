@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -65,8 +66,15 @@ type restoring struct {
 	data    start.Data
 	// last is what the host recorded of revisions, and first where the restored data begin.
 	last, first start.Revision
-	// need is what the restore takes of the disk.
-	need int64
+	// stored returns the revision of the present data, which take long to read.
+	stored func() int64
+	// newest is the highest revision that any host remembers, and silent are those that did not tell.
+	newest int64
+	silent []string
+	// size is that of the snapshot, and need what the restore takes of the disk.
+	size, need int64
+	// startTook is how long etcd took to serve the restored data.
+	startTook time.Duration
 	// own: the data are those of this host.
 	own  bool
 	next start.Restored
@@ -85,6 +93,11 @@ func Run(ctx context.Context, c Config) error {
 	defer os.RemoveAll(work)
 	own := filepath.Join(c.DataDirectory, ownData)
 	defer os.RemoveAll(own)
+	// It may take the room that this one needs.
+	if err := errors.Join(os.RemoveAll(work), os.RemoveAll(own)); err != nil {
+		return fmt.Errorf("nothing was changed: remove the rest of an earlier restore: %w", err)
+	}
+	began := c.Now()
 	steps := []func(context.Context) error{r.readHost, r.readBackup, r.ask, r.prepare}
 	if c.Backup == "" {
 		r.Backup = own
@@ -100,7 +113,7 @@ func Run(ctx context.Context, c Config) error {
 		}
 	}
 	if c.DryRun {
-		fmt.Fprintln(c.Out, "Nothing was changed. Without --dry-run, etcd would start with these data now.")
+		r.tellPlan(c.Now().Sub(began))
 		return nil
 	}
 	// The restored data are on the disk by now, and members may be gone before the next question.
@@ -136,6 +149,12 @@ func (r *restoring) readBackup(context.Context) error {
 		return fmt.Errorf("there is no backup in %s: name the folder with snapshot_*.db", r.Backup)
 	}
 	r.backup = found[len(found)-1]
+	for _, b := range found {
+		// Names come from a clock, which may have gone back.
+		if m, last := b.Manifest, r.backup.Manifest; m != nil && last != nil && m.Cluster == last.Cluster && m.Revision > last.Revision {
+			r.backup = b
+		}
+	}
 	path := filepath.Join(r.Backup, r.backup.Snapshot)
 	fmt.Fprintf(r.Out, "Reading %s...\n", path)
 	if r.contents, err = r.backup.Check(); err != nil {
@@ -146,7 +165,7 @@ func (r *restoring) readBackup(context.Context) error {
 		return err
 	}
 	// A copy, and as much again for etcd to go on with.
-	r.need = 2*info.Size() + logs
+	r.size, r.need = info.Size(), 2*info.Size()+logs
 	fmt.Fprintf(r.Out, "It is whole, and has %d keys at revision %d", r.contents.Keys, r.contents.Revision)
 	if r.contents.OpenShift != "" {
 		fmt.Fprintf(r.Out, ", of OpenShift %s", r.contents.OpenShift)
@@ -167,6 +186,7 @@ func (r *restoring) readHost(context.Context) (err error) {
 	}
 	// One that is damaged counts as lost.
 	_ = files.ReadJSON(filepath.Join(r.DataDirectory, start.RevisionFile), &r.last)
+	r.stored = sync.OnceValue(func() int64 { return revisionOf(r.DataDirectory) })
 	r.data, err = start.ReadData(r.DataDirectory)
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -74,5 +75,23 @@ func TestRestoredDataAppearWholeOrNotAtAll(t *testing.T) {
 				break
 			}
 		}
+	}
+}
+
+func TestALargeDatabaseGoesToTheDiskInPiecesAndProgressIsShown(t *testing.T) {
+	r := &restoring{Config: Config{HostFolder: t.TempDir()}, size: 1 << 30}
+	// It succeeds only if it was told to go on.
+	const script = `#!/bin/sh
+trap 'exit 0' CONT
+mkdir -p "${4#*=}/member/snap"
+truncate -s 300M "${4#*=}/member/snap/db"
+for _ in $(seq 600); do sleep 0.1; done
+exit 1`
+	if err := files.ReplaceFolder(t.Context(), filepath.Join(r.HostFolder, "bin"), map[string][]byte{"etcdutl": []byte(script)}); err != nil {
+		t.Fatal(err)
+	}
+	var progress strings.Builder
+	if err := r.unpack(t.Context(), "snapshot", t.TempDir(), &progress); err != nil || progress.String() != "  300 of 1024 MiB\n" {
+		t.Errorf("it says %q, and ends with %v", &progress, err)
 	}
 }

@@ -3,10 +3,9 @@ package restore
 import (
 	"context"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
-
-	"golang.org/x/sys/unix"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
@@ -21,8 +20,7 @@ func Try(ctx context.Context, c Config, b backup.Backup, folder string) error {
 	if err := os.Mkdir(folder, 0o700); err != nil {
 		return err
 	}
-	writeThrough(folder)
-	if err := r.run(ctx, "etcdutl", "snapshot", "restore", filepath.Join(b.Folder, b.Snapshot), "--data-dir="+folder); err != nil {
+	if err := r.unpack(ctx, filepath.Join(b.Folder, b.Snapshot), folder, io.Discard); err != nil {
 		return fmt.Errorf("restore the snapshot: %w", err)
 	}
 	return r.serve(ctx, folder, func(ctx context.Context, endpoint string) error {
@@ -33,16 +31,4 @@ func Try(ctx context.Context, c Config, b backup.Backup, folder string) error {
 		}
 		return err
 	})
-}
-
-// writeThrough has each write to a new folder wait for the disk. Otherwise a whole database would be written at once, and the
-// member's own writes would wait behind it. Where the file system cannot do it, its priority has to do.
-func writeThrough(folder string) {
-	const synchronous = 0x8 // FS_SYNC_FL of linux/fs.h
-	file, err := os.Open(folder)
-	if err != nil {
-		return
-	}
-	defer file.Close()
-	_ = unix.IoctlSetPointerInt(int(file.Fd()), unix.FS_IOC_SETFLAGS, synchronous)
 }

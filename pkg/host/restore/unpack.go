@@ -1,0 +1,66 @@
+package restore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+)
+
+const (
+	// piece is how much etcdutl may write before it waits for the disk, and lookEvery about the time that it needs for that.
+	piece     = 8 << 20
+	lookEvery = 10 * time.Millisecond
+	// tellEvery is how much is copied between two lines of progress.
+	tellEvery = 256 << 20
+)
+
+// unpack has etcdutl restore a snapshot into a data directory. An error has its last words.
+//
+// etcdutl would bring the whole database to the disk at once, and the writes of the member would wait behind it. If each of its small
+// writes waited for the disk, a large database would take an hour. So it is stopped after each piece, until the disk has that.
+func (r *restoring) unpack(ctx context.Context, snapshot, directory string, progress io.Writer, flags ...string) error {
+	var output strings.Builder
+	command := exec.CommandContext(ctx, r.program("etcdutl"), append([]string{"snapshot", "restore", snapshot, "--data-dir=" + directory}, flags...)...)
+	command.Stdout, command.Stderr = &output, &output
+	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	if err := command.Start(); err != nil {
+		return err
+	}
+	ended := make(chan error)
+	go func() { ended <- command.Wait() }()
+	var written int64
+	var unwritten error
+	for {
+		select {
+		case err := <-ended:
+			if err == nil {
+				return unwritten
+			}
+			lines := strings.Split(strings.TrimSpace(output.String()), "\n")
+			return errors.Join(ctx.Err(), fmt.Errorf("%s (%w)", lines[len(lines)-1], err))
+		case <-time.After(lookEvery):
+		}
+		info, err := os.Stat(databaseIn(directory))
+		if err != nil || info.Size() < written+piece {
+			continue
+		}
+		// A signal fails only if etcdutl has ended.
+		_ = command.Process.Signal(syscall.SIGSTOP)
+		if err := files.Sync(databaseIn(directory)); err != nil {
+			unwritten = err
+		}
+		_ = command.Process.Signal(syscall.SIGCONT)
+		if info.Size()/tellEvery > written/tellEvery {
+			fmt.Fprintf(progress, "  %d of %d MiB\n", min(info.Size(), r.size)>>20, r.size>>20)
+		}
+		written = info.Size()
+	}
+}
