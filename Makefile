@@ -56,6 +56,10 @@ test-unit: ## Run unit tests, import rules and the exhaustive enumeration of sma
 test-integration: lab-parts ## Run clients and controllers against real etcd processes and a real API server
 	$(GO) test -count=1 -p 1 -parallel 4 -timeout 20m ./test/integration/...
 
+.PHONY: test-power-cuts
+test-power-cuts: lab-parts ## Kill a restore, and cut its power, before each change on the disk (minutes; as root)
+	POWER_CUTS=1 $(GO) test -count=1 -v -timeout 30m -run BeforeEachChange ./test/integration/etcd
+
 .PHONY: test-race
 test-race: ## Run the unit tests under the race detector
 	$(GO) test -race -short ./pkg/... ./cmd/... ./test/crash/...
@@ -77,7 +81,7 @@ test-fuzz: ## Run every fuzz target for FUZZTIME (default 60s) each
 	@GO=$(GO) FUZZTIME=$(FUZZTIME) hack/fuzz.sh
 
 .PHONY: test-all
-test-all: test test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
+test-all: test test-power-cuts test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
 
 .PHONY: mutate
 mutate: ## Break the code in small ways and see that a test notices

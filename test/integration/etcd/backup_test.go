@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
@@ -18,6 +19,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 	"github.com/openshift/cluster-etcd-operator/test/integration/process"
 )
@@ -185,6 +187,26 @@ func TestAMemberWithoutQuorumOrWithoutEtcdIsBackedUpAndMarked(t *testing.T) {
 			t.Errorf("%s: %d keys were restored, want 100", doubt, count)
 		}
 		h.process.Kill()
+	}
+}
+
+// K5: an etcd that ends has closed its port, and still holds its database.
+func TestABackupWaitsForAnEtcdThatIsEnding(t *testing.T) {
+	c := start(t, etcdclienttest.Spec{Voters: 1})
+	h := c.hosts[0]
+	c.put(t, h, 0, 10)
+	// That brings the keys into the database.
+	c.backUp(t, h)
+	h.process.Kill()
+	held, err := files.Lock(h.database())
+	must(t, err)
+	defer held.Close()
+	made, err := backup.Take(t.Context(), backup.Config{
+		Endpoint: h.url(clientPort), TLS: c.TLS(), DataDirectory: h.data(), Kubernetes: t.TempDir(), Now: time.Now,
+		Log: &killer{Writer: t.Output(), lines: 1, kill: func() { _ = held.Close() }},
+	}, t.TempDir())
+	if err != nil || made.Manifest.Keys != 10 {
+		t.Errorf("got %+v, %v", made.Manifest, err)
 	}
 }
 

@@ -13,6 +13,10 @@ import (
 var etcdBinary = filepath.Join("..", "..", "..", "bin", "lab", "etcd")
 
 func TestMain(m *testing.M) {
+	if text := os.Getenv(restoreVariable); text != "" {
+		fmt.Fprintln(os.Stderr, restoreInThisProcess(text))
+		os.Exit(1)
+	}
 	path, err := filepath.Abs(etcdBinary)
 	if err == nil {
 		_, err = os.Stat(path)

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 )
 
 // log returns etcd's newest log, and how many bytes of it are used.
@@ -162,6 +163,9 @@ func TestDamagedDataAreReportedByTheNextStart(t *testing.T) {
 		if copies := asideIn(t, h); copies != 1 {
 			t.Errorf("%d copies of damaged data, want 1", copies)
 		}
+		if said := h.process.Tail(); !strings.Contains(said, "are in "+filepath.Join(h.data(), "member-removed-archive-")) {
+			t.Errorf("it does not say where they are: %s", said)
+		}
 	})
 }
 
@@ -191,4 +195,86 @@ func TestADiskThatCannotBeWrittenCostsNoData(t *testing.T) {
 	}
 	c.startAgain(t, h)
 	c.serves(t, h)
+}
+
+// fillDisk takes all free space with a file in a folder, and returns its path.
+func fillDisk(t *testing.T, folder string) string {
+	t.Helper()
+	file, err := os.CreateTemp(folder, "filler")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	for at, piece := int64(0), int64(16<<20); piece > 0; {
+		switch err := unix.Fallocate(int(file.Fd()), 0, at, piece); {
+		case err == nil:
+			at += piece
+		case errors.Is(err, unix.ENOSPC):
+			piece /= 2
+		case !errors.Is(err, unix.EINTR):
+			t.Fatal(err)
+		}
+	}
+	return file.Name()
+}
+
+// K1. Nobody may take the data for damaged: a new member would find no room either.
+func TestAFullDiskCostsNoData(t *testing.T) {
+	c := startAsPods(t, 3)
+	h, other := c.hosts[0], c.hosts[1]
+	c.put(t, h, 0, 100)
+	h.process.Kill()
+	giveDisk(t, h.data())
+	c.startAgain(t, h)
+	c.serves(t, h)
+	folder := filepath.Join(h.data(), "backups")
+	if output, err := run(t, c.backupOf(t, h, folder)); err != nil {
+		t.Fatalf("%v: %s", err, output)
+	}
+	mustRun(t, "sync", "--file-system", h.data())
+	filler := fillDisk(t, h.data())
+	const full = "no space left on device"
+	if output, err := run(t, c.backupOf(t, h, folder)); err == nil || !strings.Contains(output, full) {
+		t.Errorf("a backup: %v: %s", err, output)
+	}
+	if err := restore.Run(t.Context(), c.restoreOn(t, h, folder)); err == nil || !strings.Contains(err.Error(), "nothing was changed: the disk with etcd's data has 0 MiB free") {
+		t.Errorf("a restore: %v", err)
+	}
+	c.put(t, other, 100, 1000)
+	if said := c.ended(t, h); !strings.Contains(said, full) {
+		t.Errorf("etcd says %s", said)
+	}
+	if err := os.Remove(filler); err != nil {
+		t.Fatal(err)
+	}
+	c.startAgain(t, h)
+	if count, _ := c.countAt(t, h); count != 1000 {
+		t.Errorf("%d keys, want 1000", count)
+	}
+}
+
+// T7
+func TestTwoDamagedHostsOfThreeKeepTheirDataAndNameTheSurvivor(t *testing.T) {
+	c := startAsPods(t, 3)
+	wiped, damaged, survivor := c.hosts[0], c.hosts[1], c.hosts[2]
+	c.put(t, survivor, 0, 50)
+	damaged.process.Kill()
+	c.put(t, survivor, 50, 100)
+	wiped.process.Kill()
+	log, _ := damaged.log(t)
+	if err := errors.Join(os.RemoveAll(filepath.Join(wiped.data(), "member")), spoil(log, 0, 512, func(b []byte) { clear(b) })); err != nil {
+		t.Fatal(err)
+	}
+	before := readTree(t, damaged.data())
+	c.startAgain(t, wiped)
+	c.startAgain(t, damaged)
+	for _, h := range []*host{wiped, damaged} {
+		if err := restore.Run(t.Context(), c.restoreOn(t, h, "")); err == nil || !strings.Contains(err.Error(), "run the command on "+survivor.address.String()) {
+			t.Errorf("on %s: %v", h.name, err)
+		}
+		c.waits(t, h, "quorum-restore.sh")
+	}
+	if !before.equal(readTree(t, damaged.data())) {
+		t.Error("the damaged data were changed")
+	}
 }

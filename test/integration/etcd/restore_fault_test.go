@@ -116,6 +116,12 @@ func TestARestoreThatHasRoomInADryRunHasItInEarnest(t *testing.T) {
 	c.startMember(t, h)
 	c.serves(t, h)
 	config := c.restoreOn(t, h, folder)
+	// A restore that was killed has left this, and it takes the room.
+	rest := filepath.Join(h.data(), ".restore")
+	if err := os.Mkdir(rest, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	fillDisk(t, rest)
 	config.DryRun = true
 	if err := restore.Run(t.Context(), config); err != nil {
 		t.Fatal(err)
@@ -301,29 +307,37 @@ func (c *cluster) writesSoon(t *testing.T, h *host) {
 	t.Logf("a write ended with %v", err)
 }
 
+// restoreVariable has the Config of a restore that the program of these tests makes in place of them.
+const restoreVariable = "RESTORE_IN_THIS_PROCESS"
+
+// restoreProcess is a restore that ends when the restored data are ready. etcd-member would go on to end every etcd of a pod on this machine.
+func restoreProcess(t *testing.T, config restore.Config) *exec.Cmd {
+	t.Helper()
+	text, err := json.Marshal(map[string]any{
+		"Backup": config.Backup, "Node": config.Node, "Endpoint": config.Endpoint, "TLS": config.TLS, "DataDirectory": config.DataDirectory, "HostFolder": config.HostFolder,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	command := exec.Command(os.Args[0])
+	command.Env = append(os.Environ(), restoreVariable+"="+string(text))
+	return command
+}
+
+// restoreInThisProcess returns only if the restore fails.
+func restoreInThisProcess(text string) error {
+	config := restore.Config{Now: time.Now, Out: os.Stdout, End: func() error {
+		os.Exit(0)
+		return nil
+	}}
+	if err := json.Unmarshal([]byte(text), &config); err != nil {
+		return err
+	}
+	return restore.Run(context.Background(), config)
+}
+
 // Killed at any moment, and then the host loses power.
 func TestARestoreThatIsKilledLeavesTheOldDataOrTheRestoredOnes(t *testing.T) {
-	const variable = "RESTORE_IN_THIS_PROCESS"
-	if text := os.Getenv(variable); text != "" {
-		var config restore.Config
-		if err := json.Unmarshal([]byte(text), &config); err != nil {
-			t.Fatal(err)
-		}
-		config.Now, config.Out = time.Now, os.Stdout
-		config.End = func() error {
-			text, err := os.ReadFile(filepath.Join(config.HostFolder, "pid"))
-			if err != nil {
-				return err
-			}
-			pid, err := strconv.Atoi(string(text))
-			if err != nil {
-				return err
-			}
-			return unix.Kill(pid, unix.SIGKILL)
-		}
-		t.Log(restore.Run(t.Context(), config))
-		return
-	}
 	c := startAsPods(t, 3)
 	h := c.hosts[0]
 	c.put(t, h, 0, 100)
@@ -332,18 +346,7 @@ func TestARestoreThatIsKilledLeavesTheOldDataOrTheRestoredOnes(t *testing.T) {
 	_, highest := c.countAt(t, h)
 	outcomes := map[int64]int{}
 	for round := range 5 {
-		if err := os.WriteFile(filepath.Join(h.folder, "pid"), []byte(strconv.Itoa(h.process.PID())), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		config := c.restoreOn(t, h, folder)
-		text, err := json.Marshal(map[string]any{
-			"Backup": folder, "Node": config.Node, "Endpoint": config.Endpoint, "TLS": config.TLS, "DataDirectory": config.DataDirectory, "HostFolder": config.HostFolder,
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		command := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
-		command.Env = append(os.Environ(), variable+"="+string(text))
+		command := restoreProcess(t, c.restoreOn(t, h, folder))
 		output, err := os.Create(filepath.Join(t.TempDir(), "output"))
 		if err != nil {
 			t.Fatal(err)
@@ -533,4 +536,26 @@ func TestAHostThatWasRestoredAndLostDoesNotServeBesideTheNextOne(t *testing.T) {
 	}
 	c.startAgain(t, c.hosts[0])
 	c.ends(t, c.hosts[0], "nothing tells which one this host belongs to")
+}
+
+// R17.2: the other host has served a restored cluster that this one never heard of.
+func TestRevisionsRiseAboveThoseThatOnlyAnotherHostRemembers(t *testing.T) {
+	const served = 5_000_000_000
+	c := startAsPods(t, 2)
+	h, other := c.hosts[0], c.hosts[1]
+	c.put(t, h, 0, 10)
+	config := c.restoreOn(t, h, c.backUp(t, h))
+	h.process.Kill()
+	other.process.Kill()
+	if err := files.WriteJSON(t.Context(), filepath.Join(other.data(), memberstart.RevisionFile), memberstart.Revision{ClusterID: 1, MaxRevision: served}); err != nil {
+		t.Fatal(err)
+	}
+	c.tells(t, other)
+	config.Lost = []string{other.name, other.address.String()}
+	if err := restore.Run(t.Context(), config); err != nil {
+		t.Fatal(err)
+	}
+	if _, revision := c.countAt(t, h); revision <= served {
+		t.Errorf("revision %d comes after %d", revision, served)
+	}
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 	"github.com/openshift/cluster-etcd-operator/test/integration/process"
 )
@@ -428,4 +429,33 @@ func TestABackupOfAClusterWithoutSpaceCanBeRestored(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.put(t, h, 10, 20)
+}
+
+// The clock went back by a day between two backups.
+func TestADryRunTakesTheLatestDataAndSaysWhatIsLostAndHowLongItTakes(t *testing.T) {
+	c := startAsPods(t, 1)
+	h := c.hosts[0]
+	config, now := c.restoreOn(t, h, t.TempDir()), time.Now().Truncate(time.Second)
+	for i, at := range []time.Time{now.Add(23 * time.Hour), now.Add(-time.Hour)} {
+		c.put(t, h, 10*i, 10*i+10)
+		_, err := backup.Take(t.Context(), backup.Config{
+			Endpoint: config.Endpoint, TLS: config.TLS, Kubernetes: t.TempDir(), Log: io.Discard, Now: func() time.Time { return at },
+		}, config.Backup)
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	c.put(t, h, 20, 27)
+	var said strings.Builder
+	config.DryRun, config.Out = true, &said
+	// Each step takes a minute.
+	config.Now = func() time.Time { return now.Add(time.Duration(strings.Count(said.String(), "...\n")) * time.Minute) }
+	if err := restore.Run(t.Context(), config); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"has 20 keys", "At most 7 changes are lost", "made 1h1m0s ago", "again, in about 3m1s", "at revision 1000000028"} {
+		if !strings.Contains(said.String(), want) {
+			t.Errorf("%q is missing in:\n%s", want, &said)
+		}
+	}
 }

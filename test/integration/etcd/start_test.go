@@ -56,23 +56,29 @@ func (h *host) learns(t *testing.T, known memberstart.Cluster) {
 // startAgain starts a host's member with the members that the host knows.
 func (c *cluster) startAgain(t *testing.T, h *host) {
 	t.Helper()
+	command := c.startOf(t, h, etcdBinary)
+	started, err := process.Start(h.name, filepath.Join(h.folder, "log"), command[0], command[1:]...)
+	if err != nil {
+		t.Fatalf("start %s: %v", h.name, err)
+	}
+	h.process = &member{Process: started}
+}
+
+// startOf is the command line that starts a program as a host's etcd.
+func (c *cluster) startOf(t *testing.T, h *host, etcd string) []string {
+	t.Helper()
 	program, err := starter()
 	if err != nil {
 		t.Fatal(err)
 	}
 	on := func(port uint16) string { return netip.AddrPortFrom(h.address, port).String() }
-	arguments := append([]string{
-		"start", "--name=" + h.name, "--address=" + h.address.String(), "--data-dir=" + h.data(), "--host-dir=" + h.folder,
+	return append([]string{
+		program, "start", "--name=" + h.name, "--address=" + h.address.String(), "--data-dir=" + h.data(), "--host-dir=" + h.folder,
 		"--cert=" + filepath.Join(h.folder, "tls.crt"), "--key=" + filepath.Join(h.folder, "tls.key"), "--cacert=" + filepath.Join(h.folder, "ca-bundle.crt"),
 		"--probes=" + on(probesPort), "--listen=" + on(clientPort) + "," + on(behindPort), "--termination-log=" + filepath.Join(h.folder, "termination"),
 		"--logs=" + filepath.Join(h.folder, "*.log"),
-		"--", etcdBinary,
+		"--", etcd,
 	}, c.flags(h)...)
-	started, err := process.Start(h.name, filepath.Join(h.folder, "log"), program, arguments...)
-	if err != nil {
-		t.Fatalf("start %s: %v", h.name, err)
-	}
-	h.process = &member{Process: started}
 }
 
 func (h *host) data() string { return filepath.Join(h.folder, "data") }

@@ -2,12 +2,12 @@ package etcd
 
 import (
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
-	"sync"
 	"testing"
 	"time"
 
@@ -20,26 +20,24 @@ import (
 // fill writes objects of 10 KiB until the database has so many MiB.
 func (c *cluster) fill(t *testing.T, h *host, mebibytes int) {
 	t.Helper()
-	const writers, size = 16, 10 << 10
-	var all sync.WaitGroup
-	for writer := range writers {
-		all.Go(func() {
-			err := c.at(t, h, func(conn *grpc.ClientConn) error {
-				value := make([]byte, size)
-				for i := writer; i < mebibytes<<20/size; i += writers {
-					_, _ = rand.Read(value)
-					if _, err := pb.NewKVClient(conn).Put(t.Context(), &pb.PutRequest{Key: fmt.Appendf(nil, "key-%08d", i), Value: value}); err != nil {
-						return err
-					}
-				}
-				return nil
-			})
-			if err != nil {
-				t.Error(err)
+	value := make([]byte, 10<<10)
+	_, _ = rand.Read(value)
+	must(t, c.at(t, h, func(conn *grpc.ClientConn) error {
+		for key := 0; ; {
+			status, err := pb.NewMaintenanceClient(conn).Status(t.Context(), &pb.StatusRequest{})
+			if err != nil || status.DbSize >= int64(mebibytes)<<20 {
+				return err
 			}
-		})
-	}
-	all.Wait()
+			var puts []*pb.RequestOp
+			for ; len(puts) < 100; key++ {
+				puts = append(puts, &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: fmt.Appendf(nil, "key-%08d", key), Value: value}}})
+			}
+			if _, err := pb.NewKVClient(conn).Txn(t.Context(), &pb.TxnRequest{Success: puts}); err != nil {
+				// A busy disk lets a write time out.
+				t.Log(err)
+			}
+		}
+	}))
 }
 
 // docs/performance.md has the figures.
@@ -51,7 +49,8 @@ func TestTimesOfABackupAndItsRestore(t *testing.T) {
 	c := startAsPods(t, 1)
 	h := c.hosts[0]
 	h.process.Kill()
-	h.more = []string{"--quota-backend-bytes=" + strconv.Itoa(16<<30)}
+	// etcd would keep thousands of these large writes in memory.
+	h.more = []string{"--quota-backend-bytes=" + strconv.Itoa(16<<30), "--snapshot-count=100", "--snapshot-catchup-entries=10"}
 	c.startMember(t, h)
 	c.serves(t, h)
 	c.fill(t, h, mebibytes)
@@ -70,7 +69,8 @@ func TestTimesOfABackupAndItsRestore(t *testing.T) {
 	made, _ := newest(t, folder)
 	took("reading it")
 	config := c.restoreOn(t, h, folder)
-	if err := restore.Try(t.Context(), config, made, filepath.Join(t.TempDir(), "trial")); err != nil {
+	trial := filepath.Join(t.TempDir(), "trial")
+	if err := errors.Join(restore.Try(t.Context(), config, made, trial), os.RemoveAll(trial)); err != nil {
 		t.Fatal(err)
 	}
 	took("a trial restore")
