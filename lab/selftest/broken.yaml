@@ -430,6 +430,13 @@
   - function: pkg/decide/membership.hasLostData
     begin: return false
   breaks: expect condition
+- scenario: torn-log
+  rule: R17.4
+  about: a member whose data are damaged is removed as early as one that has none
+  changes:
+  - function: pkg/decide/membership.isBrokenLongEnough
+    begin: return lasts(m, m.UnhealthyFor, mendLostAfter, reason.WaitingToMendMember)
+  breaks: "did not hold all the time: len(members) == 3"
 - scenario: install
   rule: R15.2
   about: a learner counts as a voter when it is asked whether the first member may go
@@ -461,6 +468,16 @@
   - function: pkg/operator/revisions.revision.skipNumbers
     begin: return false, nil
   breaks: wait until revision > 100
+- scenario: restore-after-replacement
+  rule: R17.3
+  about: nobody joins a cluster of one
+  changes:
+  - function: pkg/decide/membership.draft.considerAdds
+    begin: |
+      if len(p.SortedMembers) == 1 {
+        return
+      }
+  breaks: wait until len(members) == 2
 - scenario: restore-on-the-last-host
   rule: R17.3
   about: no revision is made for a restored cluster

@@ -1,9 +1,9 @@
 name: backups
-about: Nobody asks for it, and within minutes each host has a backup of etcd that was read back. One is restored in a trial, and those that people ask for are made.
+about: Nobody asks for it, and within minutes each host has a backup of etcd that was read back. One is restored in a trial, and those that people ask for are made, during rollouts too.
 control-planes: 3
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
-deadline: 6m
+deadline: 20m
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
@@ -62,5 +62,49 @@ steps:
         tee /dev/stderr | grep "the backup is in folder /var/lib/etcd-auto-backup/backup-often" &&
         test "$$(grep -al ^age-encryption.org/ hosts/*/root/var/lib/etcd-auto-backup/backup-two/* | wc -l)" = 2
     within: 2m
+- delete: {object: {apiVersion: config.openshift.io/v1alpha1, kind: Backup, name: often}}
+# K5: a script makes backups on one host after the other, during three rollouts.
+- run:
+    command:
+    - bash
+    - -c
+    - |
+      echo 'nsenter -m -n -p -t "$$(pgrep -f "[h]ostname-override=$$1 ")" /etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member "$${@:2}"' >member
+      {
+        until test -e rolled-out; do
+          host=master-$$((++number % 3))
+          bash member $$host backup /var/lib/during/$$number && echo $$host /var/lib/during/$$number >>made
+          sleep 5
+        done
+        touch all-made
+      } >during.log 2>&1 &
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    merge: {metadata: {annotations: {etcd.openshift.io/trial-restore-every: 6h}}}
+- wait: {until: 'all(revisions, .current == 2 and .target == 0)', within: 4m}
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    merge: {spec: {forceRedeploymentReason: second}}
+- wait: {until: 'all(revisions, .current == 3 and .target == 0)', within: 4m}
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    merge: {spec: {forceRedeploymentReason: third}}
+- wait: {until: 'all(revisions, .current == 4 and .target == 0) and healthyVoters == 3', within: 4m}
+- run: {command: [bash, -c, 'touch rolled-out && test -e all-made && test $$(pgrep -cf "[t]ry-every=6h") = 3'], within: 1m}
+# Each has all files of one revision, and etcd serves its data.
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      test $$(wc -l <made) -ge 12
+      while read -r host folder; do
+        root=hosts/$$host/root
+        revision=static-pod-resources/$$(grep -o 'etcd-pod-[0-9]*' $$root$$folder/backup_*.json)
+        tar -xzf $$root$$folder/static_kuberesources_*.tar.gz -C $$root$$folder
+        diff -r $$root$$folder/$$revision $$root/etc/kubernetes/$$revision
+        bash member $$host restore --dry-run $$folder
+      done <made
+    within: 6m
 finally:
 - condition("EtcdBackupsCurrent").status == "True" and condition("EtcdBackupsDegraded").status == "False"
