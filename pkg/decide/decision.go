@@ -44,6 +44,11 @@ func (d *Decisions) takesMember() reason.Finding {
 		return d.Rollout.Finding
 	case d.Membership.Action != membership.Wait:
 		return d.Membership.Finding
+	case len(d.Membership.Refused) == 0 && d.Membership.Reason != reason.MembershipAsExpected && d.Membership.Reason != reason.WaitingForNode:
+		// Whoever cannot judge does not say that nothing goes on (invariant I4).
+		return d.Membership.Finding
+	case d.Rollout.Stable == facts.Unknown:
+		return d.Rollout.Finding
 	}
 	// A node that gets no member takes none away.
 	i := slices.IndexFunc(d.Membership.Refused, func(r membership.Refusal) bool { return r.Action != membership.AddLearner && !Rests(r.Reason) })

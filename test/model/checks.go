@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/defrag"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
@@ -64,6 +65,9 @@ func (e *examiner) somethingFailed(s *state) bool {
 
 // checkMove returns what is wrong with a move, or nothing.
 func (e *examiner) checkMove(s *state, t *truth, d *decisions, m *step) string {
+	if what := e.checkLock(s, t, m); what != "" {
+		return what
+	}
 	i := int(m.slot)
 	switch m.kind {
 	case opAddLearner:
@@ -324,7 +328,7 @@ func (e *examiner) isGoal(s *state, t *truth, d *decisions) bool {
 		if !c.kubeletWorks() || c.cut != notCut || !c.node || !c.ready || c.cordoned() || c.current != latestRevision && c.member != noMember || c.etcd != running {
 			return false
 		}
-		if c.target != noRevision && c.member != noMember {
+		if c.target != noRevision && c.member != noMember || c.database != dense {
 			return false
 		}
 		if c.learns() {
@@ -526,7 +530,7 @@ func (e *examiner) checkBlind(s *state, t *truth, d *decisions) string {
 	}
 	if d.guard.Budget == guard.SetBudget && s.budget {
 		// Held back for the same install, if any: one that nobody can plan any more needs no closed budget.
-		e.other.snap.PlannedInstall = d.rollout.Hold
+		e.other.snap.PlannedInstall, e.other.snap.PlannedDefragmentation = d.rollout.Hold, d.defrag.Hold
 		if lowest := e.cores.guard(e.other.snap).MinAvailable; d.guard.MinAvailable < min(int(s.minAvailable), lowest) {
 			return "I4: the budget is lowered without knowing " + blindNames[s.blind]
 		}
@@ -542,6 +546,9 @@ func (e *examiner) checkBlind(s *state, t *truth, d *decisions) string {
 		if lowers || deletes {
 			return "R7.5: a guard is deleted or the budget lowered without knowing " + blindNames[s.blind]
 		}
+	}
+	if d.defrag.Step == defrag.Defragment && seeing.defrag.Step != defrag.Defragment {
+		return "I4: a member is defragmented without knowing " + blindNames[s.blind]
 	}
 	if d.rollout.Create.Allowed && !seeing.rollout.Create.Allowed {
 		return "I4: a revision is created without knowing " + blindNames[s.blind]

@@ -13,6 +13,7 @@ func (w *world) environmentMoves(s *state, t *truth, d *decisions, out []step) [
 		out = w.hostMoves(s, t, i, out)
 		out = w.machineControllerMoves(s, t, i, out)
 		out = w.upkeepMoves(s, i, out)
+		out = w.databaseMoves(s, i, out)
 		out = w.peopleMoves(s, t, i, out)
 		out = w.timeMoves(s, t, d, i, out)
 	}

@@ -29,6 +29,7 @@ const (
 	installerLoss
 	manifestLoss
 	dataLoss
+	fragmentation
 	blinding
 	faultKinds
 )
@@ -62,6 +63,7 @@ var faultNames = [faultKinds]string{
 	installerLoss:      "failed installer pods",
 	manifestLoss:       "lost manifests",
 	dataLoss:           "lost data",
+	fragmentation:      "fragmented databases",
 	blinding:           "unreadable facts",
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/defrag"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
@@ -607,6 +608,36 @@ var brokenDecisions = []earlierFault{
 	{
 		name: "a decision has no reason", found: "L4",
 		putBack: deciding(func(_ *facts.Snapshot, d *membership.Decision) { d.Reason = "" }),
+	},
+	{
+		name: "members change without the lock", granted: faults{fragmentation: 1, deletion: 1}, found: "R18.2: the member list",
+		putBack: seeing(func(s *facts.Snapshot) { s.Defragmenting = 0 }),
+	},
+	{
+		name: "an install begins without the lock", granted: faults{fragmentation: 1, revisionWish: 1}, found: "R18.2: an install",
+		putBack: func(c *cores) {
+			c.rollout = func(s facts.Snapshot) rollout.Decision {
+				s.Defragmenting = 0
+				return rollout.Decide(s)
+			}
+		},
+	},
+	{
+		name: "the budget opens in spite of the lock", granted: faults{fragmentation: 1, upkeep: 1}, found: "R18.2: a drain",
+		putBack: func(c *cores) {
+			c.guard = func(s facts.Snapshot) guard.Decision {
+				if s.Defragmenting != 0 {
+					s.PlannedDefragmentation = ""
+				}
+				return guard.Decide(s)
+			}
+		},
+	},
+	{
+		name: "a defragmentation takes the lock beside an install", granted: faults{fragmentation: 1, revisionWish: 1}, found: "R18.2: a member",
+		putBack: func(c *cores) {
+			c.defrag = func(s facts.Snapshot) defrag.Decision { return defrag.DecideView(facts.NewView(&s), reason.Finding{}) }
+		},
 	},
 	{
 		name: "what waits is not named", granted: faults{deletion: 1}, found: "L4: nothing says",

@@ -100,6 +100,7 @@ func (w *world) faultsOfHost(s *state, t *truth, i int, out []step) []step {
 	out = w.spend(s, out, dataLoss, faultDataLoss, i, c.serving() && c.member == voter && c.cut == notCut, func(n *state) {
 		n.slots[i].cut, n.slots[i].fresh = withoutData, c.fresh || failing
 	})
+	out = w.spend(s, out, fragmentation, faultFragmentation, i, c.member == voter && c.database == dense, func(n *state) { n.slots[i].database = fragmented })
 	out = w.spend(s, out, lostNode, faultLostNode, i, c.node && c.host == dead, func(n *state) { n.slots[i].loseNode() })
 	return w.spend(s, out, guardEnd, faultGuardEnd, i, c.guard == guardRunning && !c.guardDeleting, func(n *state) {
 		n.slots[i].guard, n.slots[i].guardReady, n.slots[i].exposed = guardFinished, false, true

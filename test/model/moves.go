@@ -21,6 +21,9 @@ const (
 	opInstall
 	opMakeInstaller
 	opStopInstaller
+	opMoveLeader
+	opDefragment
+	opUnlock
 
 	// Moves of the environment that nobody has to be afraid of.
 	machineAppears
@@ -57,6 +60,8 @@ const (
 	exclusionIsTakenBack
 	foreignHookGoes
 	factIsKnownAgain
+	defragmentationBegins
+	defragmentationEnds
 
 	// Faults, each with a budget.
 	faultDeletion
@@ -83,6 +88,7 @@ const (
 	faultInstallerLoss
 	faultManifestLoss
 	faultDataLoss
+	faultFragmentation
 	faultBlinding
 
 	moveKinds
@@ -106,6 +112,9 @@ var moveWords = [moveKinds]string{
 	opInstall:           "operator: make the latest revision the target of %",
 	opMakeInstaller:     "operator: make an installer pod on %",
 	opStopInstaller:     "operator: delete the installer pod on %, and its target",
+	opMoveLeader:        "operator: have % hand over leadership",
+	opDefragment:        "operator: take the lock, and ask % to defragment",
+	opUnlock:            "operator: give back the lock",
 
 	machineAppears:        "a replacement machine % appears",
 	hostComesUp:           "host % comes up and its node appears",
@@ -141,6 +150,8 @@ var moveWords = [moveKinds]string{
 	exclusionIsTakenBack:  "a person takes back that % is excluded from draining",
 	foreignHookGoes:       "the owner of the other hook on machine % removes it",
 	factIsKnownAgain:      "what could not be read is readable again",
+	defragmentationBegins: "% begins to defragment",
+	defragmentationEnds:   "% has defragmented",
 
 	faultDeletion:           "a person deletes machine %",
 	faultHostDeath:          "host % dies",
@@ -166,6 +177,7 @@ var moveWords = [moveKinds]string{
 	faultInstallerLoss:      "the installer pod on % fails before it has done anything",
 	faultManifestLoss:       "the manifest of etcd on % is lost",
 	faultDataLoss:           "the data of etcd on % are lost",
+	faultFragmentation:      "half of the database of % becomes free space",
 	faultBlinding:           "something cannot be read any more",
 }
 

@@ -18,6 +18,7 @@ func (w *world) operatorMoves(s *state, t *truth, d *decisions, guardsFirst bool
 	if t.listReadable && s.blind != blindToMembers {
 		out = w.changeEndpoints(s, d.membership.Endpoints, out)
 	}
+	out = w.defragment(s, &d.defrag, out)
 	return w.changeRevisions(s, &d.rollout, out)
 }
 

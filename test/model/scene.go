@@ -72,8 +72,8 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 		Desired: facts.Desired{Replicas: w.desired, Source: facts.DesiredFromObserved}, Topology: w.topology,
 		BootstrapComplete: facts.True, VersionCurrent: facts.True, ExternalEtcd: facts.False,
 		UnsafeNonHA: w.unsafe, EndpointsKnown: facts.True, LatestRevision: 2, APIServers: facts.Known(w.apiServers), GuardList: facts.True,
-		VotersAgree: facts.True,
-		Budget:      facts.Budget{Present: facts.Known(s.budget), MinAvailable: int(s.minAvailable), Observed: s.observed, DisruptionsAllowed: int(s.allowed)},
+		VotersAgree: facts.True, MayDefragment: facts.True,
+		Budget: facts.Budget{Present: facts.Known(s.budget), MinAvailable: int(s.minAvailable), Observed: s.observed, DisruptionsAllowed: int(s.allowed)},
 	}
 	members, machines, nodes := sc.members[:0], sc.machines[:0], sc.nodes[:0]
 	statuses, guards, endpoints := sc.statuses[:0], sc.guards[:0], sc.endpoints[:0]
@@ -81,7 +81,7 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 		c := &s.slots[i]
 		if c.member != noMember && t.listReadable {
 			members = append(members, sc.member(w, s, t, i))
-			if sc.snap.Leader == 0 && t.connected&bit(i) != 0 {
+			if (sc.snap.Leader == 0 || i == int(s.leader)) && t.connected&bit(i) != 0 {
 				sc.snap.Leader = memberID(i)
 			}
 		}
@@ -107,6 +107,9 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 	}
 	sc.snap.Members, sc.snap.Machines, sc.snap.Nodes = members, machines, nodes
 	sc.snap.NodeStatuses, sc.snap.Guards, sc.snap.Endpoints = statuses, guards, endpoints
+	if s.locked != 0 {
+		sc.snap.Defragmenting = memberID(int(s.locked) - 1)
+	}
 	if w.apiServers {
 		sc.drawAPIServers(w, s)
 	}
@@ -138,6 +141,7 @@ func (sc *scene) member(w *world, s *state, t *truth, i int) facts.Member {
 	switch {
 	case answers:
 		m.Health, m.CannotServe, m.AppliedIndex = facts.Healthy, facts.False, farIndex
+		m.Fragmented = facts.Known(c.database != dense)
 		if c.member == laggingLearner {
 			m.AppliedIndex = nearIndex
 		}

@@ -33,6 +33,8 @@ type slot struct {
 	etcd           processState
 	cut            cutState
 	member         memberState
+	// database is packed with what is shared, since the word of a slot is full.
+	database databaseState
 
 	// What the API server has been told.
 	node, ready, podReady               bool
@@ -187,6 +189,10 @@ type shared struct {
 	wanted, latestBad bool
 	// blind is the one fact that nobody can read at the moment.
 	blind blindness
+	// locked is 1 + the slot whose member the operator has taken for a defragmentation; 0 for none.
+	locked uint8
+	// leader is the slot that leads whenever it can.
+	leader uint8
 }
 
 // faults counts, for each kind of fault, how many may still happen.
@@ -298,6 +304,11 @@ func (s *state) pack(slots int, k *key) []uint64 {
 	p.flag(s.wanted)
 	p.flag(s.latestBad)
 	p.put(uint64(s.blind), 5)
+	p.put(uint64(s.locked), 4)
+	p.put(uint64(s.leader), 4)
+	for i := range slots {
+		p.put(uint64(s.slots[i].database), 2)
+	}
 	k[slots] = p.word
 	p = packer{}
 	for _, n := range s.left {
@@ -316,7 +327,10 @@ func (s *state) unpack(words []uint64) {
 	u := unpacker{words[slots]}
 	s.shared = shared{
 		endpoints: uint16(u.get(maxSlots)), budget: u.flag(), minAvailable: uint8(u.get(5)), observed: u.flag(), allowed: uint8(u.get(4)), enough: u.flag(),
-		wanted: u.flag(), latestBad: u.flag(), blind: blindness(u.get(5)),
+		wanted: u.flag(), latestBad: u.flag(), blind: blindness(u.get(5)), locked: uint8(u.get(4)), leader: uint8(u.get(4)),
+	}
+	for i := range slots {
+		s.slots[i].database = databaseState(u.get(2))
 	}
 	u = unpacker{words[slots+1]}
 	for i := range s.left {

@@ -24,7 +24,9 @@ func count(mask uint16) int { return bits.OnesCount16(mask) }
 func majority(n int) int { return n/2 + 1 }
 
 // serving: the host is up and the etcd process on it runs.
-func (c *slot) serving() bool { return c.host == up && c.etcd == running && c.cut != withoutData }
+func (c *slot) serving() bool {
+	return c.host == up && c.etcd == running && c.cut != withoutData && c.database != defragmenting
+}
 
 // kubeletWorks: the host is up and its kubelet reports and acts.
 func (c *slot) kubeletWorks() bool { return c.host == up && !c.kubeletStopped }
@@ -81,12 +83,12 @@ func (w *world) truth(s *state) truth {
 }
 
 // going is the set of voters that are about to go down although they may still run: a drain of their node has been let
-// through and their guard is not back, or an install is about to restart their pod. Whoever asks whether another one may
-// go down counts them as gone.
+// through and their guard is not back, an install is about to restart their pod, or they were asked to defragment. Whoever
+// asks whether another one may go down counts them as gone.
 func (w *world) going(s *state) uint16 {
 	return w.votersThat(s, func(c *slot) bool {
 		install := c.target != noRevision && !c.landed && c.kubeletWorks() && (c.installer != noInstaller || !c.untold)
-		return c.granted || c.upkeep == upkeepDrained || c.drain == drained || install
+		return c.granted || c.upkeep == upkeepDrained || c.drain == drained || install || c.database == requested
 	})
 }
 
@@ -153,6 +155,11 @@ func (w *world) settle(s *state) {
 			case c.etcd != noProcess:
 				c.etcd = running
 			}
+		}
+		if c.member != voter {
+			c.database = dense
+		} else if c.host != up || c.etcd != running {
+			c.database = min(c.database, fragmented)
 		}
 		if c.node && c.kubeletWorks() {
 			c.ready, c.podReady = true, c.readyz()

@@ -70,6 +70,9 @@ func (e *examiner) describe(s *state) string {
 		}
 	}
 	fmt.Fprintf(&b, "  rollout: create allowed=%t (%s); %s %s: %s\n", d.rollout.Create.Allowed, d.rollout.Create.Message(), d.rollout.Step, d.rollout.Next, d.rollout.Message())
+	if d.defrag.Reason != "" {
+		fmt.Fprintf(&b, "  defragmentation: %s: %s\n", d.defrag.Step, d.defrag.Message())
+	}
 	return b.String()
 }
 
@@ -148,6 +151,10 @@ func slotWords(s *state, i int) string {
 		{c.down > justNow, "unhealthy or unclaimed for " + durations[c.down].String()},
 		{c.fresh, "failed within the last probe period"},
 		{c.granted && c.upkeep != upkeepDrained && c.drain != drained, "a drain would not be asked about"},
+		{c.database == fragmented, "fragmented"},
+		{c.database == requested, "asked to defragment"},
+		{c.database == defragmenting, "defragments"},
+		{int(s.locked) == i+1, "has the lock"},
 		{c.exposed, "its guard ended by itself"},
 	} {
 		if f.holds {

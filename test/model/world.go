@@ -1,6 +1,7 @@
 package model
 
 import (
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/defrag"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
@@ -39,12 +40,13 @@ type cores struct {
 	hook       func(facts.Snapshot) hook.Decision
 	guard      func(facts.Snapshot) guard.Decision
 	rollout    func(facts.Snapshot) rollout.Decision
+	defrag     func(facts.Snapshot) defrag.Decision
 	// guardsFirst: the guard's controller touches guards before it raises the budget.
 	guardsFirst bool
 }
 
 func realCores() cores {
-	return cores{membership: membership.Decide, hook: hook.Decide, guard: guard.Decide, rollout: rollout.Decide}
+	return cores{membership: membership.Decide, hook: hook.Decide, guard: guard.Decide, rollout: rollout.Decide, defrag: decideDefrag}
 }
 
 // decisions are what the cores say of one state.
@@ -53,14 +55,16 @@ type decisions struct {
 	hook       hook.Decision
 	guard      guard.Decision
 	rollout    rollout.Decision
+	defrag     defrag.Decision
 }
 
-// decide asks the cores as the operator does: the rollout first, since the node that it wants to install on is a fact for
-// the guard.
+// decide asks the cores as the operator does: rollout and defragmentation first, since the node that they want is a fact
+// for the guard.
 func (c *cores) decide(snap *facts.Snapshot) decisions {
 	var d decisions
 	d.rollout = c.rollout(*snap)
-	snap.PlannedInstall = d.rollout.Hold
+	d.defrag = c.defrag(*snap)
+	snap.PlannedInstall, snap.PlannedDefragmentation = d.rollout.Hold, d.defrag.Hold
 	d.guard = c.guard(*snap)
 	d.membership = c.membership(*snap)
 	d.hook = c.hook(*snap)

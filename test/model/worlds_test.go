@@ -130,6 +130,15 @@ func defaultWorlds() []*world {
 		of(3, 3, "lost data of two, one after the other or both", 3, faults{dataLoss: 2}),
 		of(5, 5, "five voters, lost data and a dead host", 6, faults{dataLoss: 1, hostDeath: 1}, prompt),
 
+		// One lock orders a defragmentation and all else that takes a member away.
+		of(3, 3, "defragmentations of all, and a drain", 3, faults{fragmentation: 3, upkeep: 1}),
+		of(3, 3, "a defragmentation, a drain and a revision", 3, faults{fragmentation: 1, upkeep: 1, revisionWish: 1}),
+		of(3, 3, "a defragmentation, a drain and changed guards", 3, faults{fragmentation: 1, upkeep: 1, guardChange: 1}),
+		of(3, 3, "a defragmentation, a deletion and an unreadable fact", 4, faults{fragmentation: 1, deletion: 1, blinding: 1}, prompt, blindToAny),
+		of(3, 3, "a defragmentation and lost data", 3, faults{fragmentation: 1, dataLoss: 1}, prompt),
+		of(3, 3, "a defragmentation, a revision and an unreadable fact", 3, faults{fragmentation: 1, revisionWish: 1, blinding: 1}, prompt, blindToAny),
+		of(5, 5, "five voters, a defragmentation and a drain", 5, faults{fragmentation: 1, upkeep: 1}, prompt),
+
 		// Replacements.
 		of(3, 3, "a deletion and a drain", 4, faults{deletion: 1, upkeep: 1}),
 		of(3, 3, "a deletion and revisions, a broken one", 4, faults{deletion: 1, revisionWish: 1, badRevision: 1}),

@@ -1,0 +1,79 @@
+package model
+
+import (
+	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/defrag"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+)
+
+// databaseState is that of a voter's database.
+type databaseState uint8
+
+const (
+	dense databaseState = iota
+	fragmented
+	// requested: the operator has asked for a defragmentation, and the member still answers. Only the lock tells others of it.
+	requested
+	// defragmenting: the member answers nothing.
+	defragmenting
+)
+
+// decideDefrag asks all cores a second time, since package decide knows what a defragmentation waits for. Most worlds have
+// nothing to defragment, and are spared that.
+func decideDefrag(s facts.Snapshot) defrag.Decision {
+	if s.Defragmenting == 0 && !slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Fragmented.Holds() }) {
+		return defrag.Decision{}
+	}
+	return decide.About(s).Defrag
+}
+
+// defragment is the controller. It may give the lock back while the member is still away: its request times out, or it crashes.
+func (w *world) defragment(s *state, d *defrag.Decision, out []step) []step {
+	switch i := slotOfMember(d.Member); {
+	case d.Step == defrag.MoveLeader:
+		return w.step(s, out, opMoveLeader, i, func(n *state) { n.leader = uint8(slotOfMember(d.MoveLeaderTo)) })
+	case d.Step == defrag.Defragment:
+		return w.step(s, out, opDefragment, i, func(n *state) { n.locked, n.slots[i].database = uint8(i+1), requested })
+	case s.locked != 0 && s.slots[s.locked-1].database != requested:
+		return w.step(s, out, opUnlock, -1, func(n *state) { n.locked = 0 })
+	}
+	return out
+}
+
+func (w *world) databaseMoves(s *state, i int, out []step) []step {
+	switch s.slots[i].database {
+	case requested:
+		return w.step(s, out, defragmentationBegins, i, func(n *state) { n.slots[i].database = defragmenting })
+	case defragmenting:
+		return w.step(s, out, defragmentationEnds, i, func(n *state) { n.slots[i].database = dense })
+	}
+	return out
+}
+
+// checkLock keeps rules R18.1 and R18.2.
+func (e *examiner) checkLock(s *state, t *truth, m *step) string {
+	if m.kind == opDefragment {
+		switch {
+		case t.connected&^e.going(s)&^e.unheld(s) != t.voterMask:
+			return "R18.2: a member is defragmented while a voter is away, or about to be"
+		case int(m.slot) == int(s.leader):
+			return "R18.1: the leader is defragmented"
+		}
+	}
+	if s.locked == 0 || s.slots[s.locked-1].database < requested {
+		return ""
+	}
+	switch m.kind {
+	case opAddLearner, opPromote, opRemove:
+		return "R18.2: the member list changes beside a defragmentation"
+	case opInstall:
+		return "R18.2: an install begins beside a defragmentation"
+	case opDeleteGuard, upkeepEvictsGuard, drainEvictsGuard:
+		if t.connected&bit(int(m.slot)) != 0 && s.asked(int(m.slot)) && s.slots[m.slot].guardReady {
+			return "R18.2: a drain passes beside a defragmentation"
+		}
+	}
+	return ""
+}
