@@ -97,15 +97,32 @@ func (p *Plane) keepAPIServer(server *child, ended chan error) {
 		time.Sleep(apiRestartDelay)
 		err := p.useFilesOfHost()
 		if err == nil {
-			p.mu.Lock()
-			err = p.start(server, func(err error) { ended <- err })
-			p.mu.Unlock()
+			err = p.restartAPIServer(server, ended)
 		}
 		if err != nil {
 			p.fail(err)
 			return
 		}
 	}
+}
+
+// restartAPIServer returns when it is ready or has ended again. The operator is kept away until then, as a load balancer would do
+// it: an API server that has not read the roles yet forbids everything.
+func (p *Plane) restartAPIServer(server *child, ended chan<- error) error {
+	p.operatorWay.lead("")
+	defer p.operatorWay.lead(p.apiWay.from)
+	running, stop := context.WithCancel(context.Background())
+	defer stop()
+	p.mu.Lock()
+	err := p.start(server, func(err error) { stop(); ended <- err })
+	p.mu.Unlock()
+	if err == nil {
+		err = p.waitAPI(running, p.apiURL())
+	}
+	if errors.Is(err, context.Canceled) {
+		return nil
+	}
+	return err
 }
 
 // cutPower ends the API server if no host has power. There may be none yet.
