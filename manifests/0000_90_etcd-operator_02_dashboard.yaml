@@ -74,7 +74,7 @@ data:
           {"id": 9, "type": "graph", "span": 4, "title": "Disk: save of the database", "legend": {"show": true},
             "targets": [{"legendFormat": "{{node}}", "expr": "histogram_quantile(0.99, sum by (node, le) (rate(etcd_disk_backend_commit_duration_seconds_bucket{job='etcd'}[$__rate_interval])))"}]},
           {"id": 10, "type": "graph", "span": 4, "title": "Network: from a member to another and back", "legend": {"show": true},
-            "targets": [{"legendFormat": "{{node}} to {{To}}", "expr": "histogram_quantile(0.99, sum by (node, To, le) (rate(etcd_network_peer_round_trip_time_seconds_bucket{job='etcd'}[$__rate_interval])))"}]},
+            "targets": [{"legendFormat": "{{node}} to {{peer}}", "expr": "histogram_quantile(0.99, sum by (node, To, le) (rate(etcd_network_peer_round_trip_time_seconds_bucket{job='etcd'}[$__rate_interval]))) * on (To) group_left (peer) topk by (To) (1, label_join(label_join(etcd_server_id{job='etcd'}, 'To', '', 'server_id'), 'peer', '', 'node'))"}]},
           {"id": 11, "type": "graph", "span": 6, "title": "Requests per second", "legend": {"show": true},
             "targets": [{"legendFormat": "{{node}}", "expr": "sum by (node) (rate(grpc_server_handled_total{job='etcd'}[$__rate_interval]))"}]},
           {"id": 12, "type": "graph", "span": 6, "title": "Leader changes in 15 minutes", "legend": {"show": true},

@@ -37,11 +37,16 @@ spec:
           See whether node {{ $labels.node }} reaches port 2380 of the other control-plane nodes. If no member knows a leader, bring back
           those that are down.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdnoleader
+    # A voter whose pod or Node is gone is no target any more. Only the operator still knows of it.
+    - record: openshift_etcd:member_up
+      expr: >-
+        max by (node) (up{job="etcd"})
+        or 0 * max by (node) (label_replace(openshift_etcd_operator_member{role="voter",health="unhealthy"}, "node", "$1", "member", "(.*)"))
     # However much is planned, no member is away for more than an hour.
     - alert: etcdMembersDown
       expr: >-
-        (max by (node) (up{job="etcd"}) == 0 unless on () (openshift_etcd:planned_work:last15m == 1))
-        or (max by (node) (max_over_time(up{job="etcd"}[1h])) == 0 and on (node) up{job="etcd"} offset 1h)
+        (openshift_etcd:member_up == 0 unless on () (openshift_etcd:planned_work:last15m == 1))
+        or (openshift_etcd:member_up == 0 and max_over_time(openshift_etcd:member_up[1h]) == 0 and openshift_etcd:member_up offset 1h)
       for: 20m
       labels: {severity: critical, namespace: openshift-etcd}
       annotations:
@@ -132,6 +137,30 @@ spec:
           {{ with query (printf "etcd_server_id{job='etcd',server_id='%s'}" $labels.To) }}{{ (first .).Labels.node }}{{ end }} take {{ $value | humanizeDuration }}.
         description: Look at the network between the two nodes, and whether one of them is short of CPU.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdmembercommunicationslow
+    # A heartbeat is late by as much as the network and a disk take together.
+    - record: openshift_etcd:round_trip_and_sync_seconds:last5m
+      expr: >-
+        max(histogram_quantile(0.99, sum by (node, To, le) (rate(etcd_network_peer_round_trip_time_seconds_bucket{job="etcd"}[5m]))))
+        + max(histogram_quantile(0.99, sum by (node, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd"}[5m]))))
+    - alert: etcdHardwareSpeedDoesNotFit
+      expr: openshift_etcd:round_trip_and_sync_seconds:last5m > 0.1 and on () openshift_etcd_operator_heartbeat_interval_seconds <= 0.1
+      for: 1h
+      labels: {severity: info, namespace: openshift-etcd, proposed: Slower}
+      annotations:
+        summary: Network and disks of etcd take {{ $value | humanizeDuration }}, which is longer than its members wait for a heartbeat.
+        description: >-
+          If you cannot make them faster, set spec.controlPlaneHardwareSpeed of the etcd resource to Slower. etcd then holds fewer needless
+          elections, and takes longer to replace a lost leader.
+        runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdhardwarespeeddoesnotfit
+    # Where Slower is the platform's default, one good day proves too little.
+    - alert: etcdHardwareSpeedDoesNotFit
+      expr: openshift_etcd:round_trip_and_sync_seconds:last5m < 0.05 and on () openshift_etcd_operator_heartbeat_interval_seconds{chosen="true"} > 0.1
+      for: 1d
+      labels: {severity: info, namespace: openshift-etcd, proposed: Standard}
+      annotations:
+        summary: Network and disks of etcd have been fast for a day, but etcd is set up for slow ones.
+        description: Set spec.controlPlaneHardwareSpeed of the etcd resource to Standard. etcd then replaces a lost leader sooner.
+        runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdhardwarespeeddoesnotfit
     # Codes that a client brings about itself are left out.
     - alert: etcdHighNumberOfFailedGRPCRequests
       expr: >-
@@ -234,9 +263,8 @@ spec:
       expr: round(sum(increase(openshift_etcd_operator_replacements_total[1d])))
     - record: openshift_etcd:replacement_phase_seconds:last
       expr: max by (phase) (openshift_etcd_operator_last_replacement_phase_duration_seconds)
-    # The operator is asked every 30 s.
     - record: openshift_etcd:membership_wait_seconds:last1d
-      expr: sum by (reason) (count_over_time(openshift_etcd_operator_action{action="Wait",reason!="MembershipAsExpected"}[1d])) * 30
+      expr: sum by (reason) (count_over_time(openshift_etcd_operator_action{action="Wait",reason!="MembershipAsExpected"}[1d:30s])) * 30
   - name: etcd-care
     rules:
     # A host that was off for long has had no time to make one.

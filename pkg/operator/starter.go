@@ -203,6 +203,7 @@ func operandControllers(ctx context.Context, shared *pass.Operator, c clients, e
 		controllers = append(controllers, pass.New(shared, controller))
 	}
 	legacyregistry.MustRegister(certs.Metrics...)
+	legacyregistry.MustRegister(targetconfig.Heartbeat)
 	operand.Start(ctx.Done())
 	nodes.Start(ctx.Done())
 	return controllers

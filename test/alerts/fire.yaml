@@ -45,6 +45,19 @@ tests:
     eval_time: 95m
     exp_samples: [{labels: '{alertname="etcdMembersDown",severity="critical",node="a"}', value: 1}]
 
+- name: The Node of a lost host is deleted, and its member stays in the list.
+  interval: 1m
+  input_series:
+  - {series: 'up{job="etcd",node="a"}', values: 1x10 0x2 stale}
+  - {series: 'up{job="etcd",node="b"}', values: 1x40}
+  - {series: 'etcd_server_has_leader{job="etcd",node="b"}', values: 1x40}
+  - {series: 'openshift_etcd_operator_member{member="a",role="voter",health="unhealthy"}', values: _x11 1x30}
+  - *operator
+  promql_expr_test:
+  - expr: *firing
+    eval_time: 32m
+    exp_samples: [{labels: '{alertname="etcdMembersDown",severity="critical",node="a"}', value: 1}]
+
 - name: Two of three hosts are lost.
   interval: 1m
   input_series:

@@ -63,11 +63,11 @@ tests:
   - {series: openshift_etcd_operator_last_pass_timestamp_seconds, values: 0+60x125}
   promql_expr_test:
   - {expr: *fired, eval_time: 120m, exp_samples: []}
-  # Telemetry tells of it. Here the operator is asked once a minute.
+  # Telemetry tells of it.
   - {expr: 'openshift_etcd:replacements:last1d', eval_time: 120m, exp_samples: [{labels: 'openshift_etcd:replacements:last1d', value: 1}]}
   - expr: 'openshift_etcd:replacement_phase_seconds:last'
     eval_time: 120m
     exp_samples: [{labels: 'openshift_etcd:replacement_phase_seconds:last{phase="joined"}', value: 1800}]
   - expr: 'openshift_etcd:membership_wait_seconds:last1d'
     eval_time: 120m
-    exp_samples: [{labels: 'openshift_etcd:membership_wait_seconds:last1d{reason="WaitingForReplacementVoter"}', value: 900}]
+    exp_samples: [{labels: 'openshift_etcd:membership_wait_seconds:last1d{reason="WaitingForReplacementVoter"}', value: 1800}]

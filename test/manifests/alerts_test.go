@@ -18,6 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/certs"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/metrics"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass/passtest"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/targetconfig"
 )
 
 // prometheusRule is what is looked at; its API is no module of ours.
@@ -61,7 +62,7 @@ func text(t *testing.T, path ...string) string {
 }
 
 func TestEachAlertSaysWhatToDo(t *testing.T) {
-	page, faults := text(t, "docs", "alerts.md"), text(t, "test", "alerts", "fire.yaml")+text(t, "test", "alerts", "days.yaml")
+	page, faults := text(t, "docs", "alerts.md"), text(t, "test", "alerts", "fire.yaml")+text(t, "test", "alerts", "days.yaml")+text(t, "test", "alerts", "speed.yaml")
 	for _, r := range rules(t) {
 		if r.Alert == "" {
 			continue
@@ -106,7 +107,7 @@ var (
 
 // test/integration/etcd asks members for the metrics of etcd.
 func TestMetricsThatMonitoringNamesAreTold(t *testing.T) {
-	told := backup.Metrics(t.TempDir())
+	told := backup.Metrics(t.TempDir()) + " " + targetconfig.Heartbeat.FQName()
 	descriptions := make(chan *componentmetrics.Desc, 100)
 	metrics.New(&passtest.Source{}).DescribeWithStability(descriptions)
 	close(descriptions)

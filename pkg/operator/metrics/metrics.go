@@ -156,7 +156,7 @@ func collectMembers(s *facts.Snapshot, gauge gauge) {
 	}
 }
 
-// plannedWork tells for each kind whether it is going on. Alerts about members that are away wait for it.
+// plannedWork tells for each kind whether it is going on. Alerts about members that are away wait for it (rule R19).
 func plannedWork(p *pass.Pass) map[string]bool {
 	s := &p.Snapshot
 	return map[string]bool{

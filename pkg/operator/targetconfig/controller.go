@@ -65,6 +65,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 		r.Fail(err)
 		return r
 	}
+	measure(settings, p.Objects.Etcd.Value.Spec.HardwareSpeed)
 	manifest, err := Pod(settings)
 	if err != nil {
 		r.Fail(err)
