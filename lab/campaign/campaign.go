@@ -74,6 +74,8 @@ type Figures struct {
 	Acknowledged int64 `json:"acknowledgedWrites"`
 	// LongestGap is the longest time without an acknowledged write, in seconds.
 	LongestGap float64 `json:"longestWriteGapSeconds"`
+	// Alerts is the table of faults and alerts of each walk.
+	Alerts map[string][]oracle.Raised `json:"alerts,omitempty"`
 	// Unproven are walks whose verdict has claims that were not proven, and none that is
 	// broken, with these claims.
 	Unproven   map[string][]string `json:"unproven,omitempty"`
@@ -86,7 +88,7 @@ var ErrViolations = errors.New("claims were broken")
 // Run plays walks until the time is over. It returns ErrViolations, and the figures,
 // if any claim was broken.
 func Run(ctx context.Context, s Settings) (Figures, error) {
-	c := &campaign{Settings: s, figures: Figures{Seed: s.Seed, Moves: map[string]int{}, Unproven: map[string][]string{}}}
+	c := &campaign{Settings: s, figures: Figures{Seed: s.Seed, Moves: map[string]int{}, Unproven: map[string][]string{}, Alerts: map[string][]oracle.Raised{}}}
 	began := s.Now()
 	breakdowns := 0
 	first := max(1, s.First)
@@ -138,6 +140,11 @@ func (c *campaign) walk(ctx context.Context, n int) error {
 		return err
 	}
 	c.count(w, recording)
+	for _, raised := range verdict.Alerts {
+		if raised.Fault != "" {
+			c.figures.Alerts[w.Name] = append(c.figures.Alerts[w.Name], raised)
+		}
+	}
 	broken, unproven := claims(verdict, oracle.Broken), claims(verdict, oracle.NotProven)
 	switch {
 	case len(broken) > 0:
@@ -146,7 +153,7 @@ func (c *campaign) walk(ctx context.Context, n int) error {
 		c.figures.Unproven[w.Name] = unproven
 	}
 	// What holds is told by its verdict; the scenario can be played again.
-	return errors.Join(os.Remove(filepath.Join(folder, history.File)), os.RemoveAll(filepath.Join(folder, "lab")))
+	return errors.Join(os.Remove(filepath.Join(folder, history.File)), os.RemoveAll(filepath.Join(folder, history.MonitoringFile)), os.RemoveAll(filepath.Join(folder, "lab")))
 }
 
 // play writes the walk's file and plays it.
@@ -311,6 +318,11 @@ func (f Figures) String() string {
 		f.Seed, f.Walks, f.Seconds/60, f.Faults, f.Acknowledged, f.LongestGap)
 	for _, kind := range slices.Sorted(maps.Keys(f.Moves)) {
 		fmt.Fprintf(&text, "   %4d %s\n", f.Moves[kind], kind)
+	}
+	for _, walk := range slices.Sorted(maps.Keys(f.Alerts)) {
+		for _, raised := range f.Alerts[walk] {
+			fmt.Fprintf(&text, "   %s: %s\n", walk, raised)
+		}
 	}
 	for _, walk := range slices.Sorted(maps.Keys(f.Unproven)) {
 		fmt.Fprintf(&text, "   not proven in %s: %s\n", walk, strings.Join(f.Unproven[walk], "; "))

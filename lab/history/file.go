@@ -156,7 +156,7 @@ func Read(folder string) (Recording, error) {
 	if err != nil {
 		return Recording{}, err
 	}
-	err = errors.Join(recording.readPasses(folder), recording.readRequests(folder))
+	err = errors.Join(recording.readPasses(folder), recording.readRequests(folder), recording.readMonitoring(folder))
 	return recording, err
 }
 

@@ -144,6 +144,8 @@ type Start struct {
 	Gone []string `json:"gone,omitempty"`
 	// Unfinished says that the scenario does not end with a whole cluster.
 	Unfinished bool `json:"unfinished,omitempty"`
+	// Alerts are those that the scenario raises on purpose.
+	Alerts []string `json:"alerts,omitempty"`
 	// Assertions are the names of all that was to be checked all along.
 	Assertions []string `json:"assertions,omitempty"`
 }
@@ -206,6 +208,7 @@ type Recording struct {
 	Evictions  []Eviction
 	Usages     []Usage
 	Load       LoadSpan
+	Monitoring Monitoring
 	End        End
 	// Passes are what operators themselves recorded; HasPasses says that one did, as
 	// none does where none is run. TornPasses counts lines that were not whole.

@@ -81,6 +81,9 @@ func (r *Recording) readRequests(folder string) error {
 // reads are verbs that change nothing.
 var reads = []string{"get", "list", "watch"}
 
+// reviews change nothing either. With them the operator asks who may read its metrics, also without the lease.
+var reviews = []string{"tokenreviews", "subjectaccessreviews"}
+
 // parseRequests reads one request a line; a last one that is not whole is left
 // out, any other is an error.
 func (r *Recording) parseRequests(from io.Reader) error {
@@ -102,7 +105,7 @@ func (r *Recording) parseRequests(from io.Reader) error {
 			Resource:  strings.TrimSuffix(line.ObjectRef.Resource+"/"+line.ObjectRef.Subresource, "/"),
 			Namespace: line.ObjectRef.Namespace, Name: line.ObjectRef.Name, Code: line.ResponseStatus.Code,
 		}
-		if line.Stage == "ResponseComplete" && !slices.Contains(reads, request.Verb) {
+		if line.Stage == "ResponseComplete" && !slices.Contains(reads, request.Verb) && !slices.Contains(reviews, request.Resource) {
 			r.Requests = append(r.Requests, request)
 		}
 	}

@@ -46,6 +46,7 @@ func TestWritesOfTheOperatorAndEvictionsAreRead(t *testing.T) {
 	log := line(2*time.Second, "ResponseComplete", "u", "create", pod, "429") +
 		line(time.Second, "ResponseComplete", operatorUser, "patch", `{"resource":"machines","name":"m"}`, "200") +
 		line(3*time.Second, "ResponseComplete", operatorUser, "list", `{"resource":"machines"}`, "200") +
+		line(3*time.Second, "ResponseComplete", operatorUser, "create", `{"resource":"tokenreviews"}`, "201") +
 		line(3*time.Second, "ResponseStarted", operatorUser, "create", pod, "201") +
 		line(4*time.Second, "ResponseComplete", "u", "create", pod, "201") + `{"stage":"Resp`
 	write(RequestsFile, log)

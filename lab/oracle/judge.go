@@ -50,9 +50,10 @@ func Judge(recording history.Recording) Verdict {
 	j.passes()
 	j.turns()
 	j.end()
+	raised := j.monitoring()
 	j.assumptions()
 	j.describe()
-	return Verdict{Scenario: recording.Start.Scenario, Claims: j.claims, Assumed: j.assumed, Notes: j.notes}
+	return Verdict{Scenario: recording.Start.Scenario, Claims: j.claims, Assumed: j.assumed, Notes: j.notes, Alerts: raised}
 }
 
 // fault is something that should not have been, and when it was.

@@ -52,6 +52,8 @@ type Verdict struct {
 	Assumed []string
 	// Notes are facts about the run.
 	Notes []string
+	// Alerts is the table of faults and alerts.
+	Alerts []Raised
 }
 
 // Result is that of all claims: broken if one is, and not proven if one is not, or if
@@ -114,6 +116,11 @@ func (v Verdict) String() string {
 	fmt.Fprintf(&text, "verdict of %s: %s\n", v.Scenario, v.Result())
 	for _, claim := range v.Claims {
 		fmt.Fprintf(&text, "   %-10s %s\n", claim.Result, claim)
+	}
+	for _, raised := range v.Alerts {
+		if raised.Fault != "" {
+			fmt.Fprintf(&text, "   fault      %s\n", raised)
+		}
 	}
 	for _, assumed := range v.Assumed {
 		fmt.Fprintf(&text, "   assumed    %s\n", assumed)

@@ -19,6 +19,17 @@ kind: Namespace
 metadata:
   name: openshift-kube-apiserver
 ---
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: openshift-monitoring
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: prometheus-k8s
+  namespace: openshift-monitoring
+---
 apiVersion: config.openshift.io/v1
 kind: ClusterVersion
 metadata:

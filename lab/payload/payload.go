@@ -69,7 +69,7 @@ func NewInstaller(config *rest.Config, parts string) (*Installer, error) {
 
 // Install creates everything, and returns when the CRDs are served.
 func (i *Installer) Install(ctx context.Context, cluster Cluster) error {
-	definitions, err := readFolder(filepath.Join(i.parts, "crds"))
+	definitions, err := ReadFolder(filepath.Join(i.parts, "crds"))
 	if err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func (i *Installer) Install(ctx context.Context, cluster Cluster) error {
 // InstallNamespaces creates those of the manifests and no more: kubelets give up
 // for a while on pods whose namespace is missing.
 func (i *Installer) InstallNamespaces(ctx context.Context) error {
-	manifests, err := readFolder(filepath.Join(i.parts, "manifests"))
+	manifests, err := ReadFolder(filepath.Join(i.parts, "manifests"))
 	if err != nil {
 		return err
 	}
@@ -120,11 +120,11 @@ func (i *Installer) InstallNamespaces(ctx context.Context) error {
 }
 
 func (i *Installer) instances(cluster Cluster) ([]*unstructured.Unstructured, error) {
-	manifests, err := readFolder(filepath.Join(i.parts, "manifests"))
+	manifests, err := ReadFolder(filepath.Join(i.parts, "manifests"))
 	if err != nil {
 		return nil, err
 	}
-	gates, err := readFolder(filepath.Join(i.parts, "featuregates"))
+	gates, err := ReadFolder(filepath.Join(i.parts, "featuregates"))
 	if err != nil {
 		return nil, err
 	}
@@ -154,7 +154,7 @@ func (c Cluster) Objects() ([]*unstructured.Unstructured, error) {
 }
 
 // notHere are kinds among the manifests that the lab has no use for: it runs the
-// operator as a process of its own, and has no monitoring.
+// operator as a process of its own, and package monitoring reads the others.
 var notHere = []string{"Deployment", "ServiceMonitor", "PrometheusRule"}
 
 // inOrder puts namespaces before what may be in them. A release has dozens of
@@ -203,7 +203,7 @@ func completeGates(gate *unstructured.Unstructured, version string) error {
 
 // CreateFolder creates the objects of all files in a folder.
 func (i *Installer) CreateFolder(ctx context.Context, folder string) error {
-	objects, err := readFolder(folder)
+	objects, err := ReadFolder(folder)
 	if err != nil {
 		return err
 	}
@@ -266,7 +266,8 @@ func (i *Installer) waitServed(ctx context.Context, definition *unstructured.Uns
 	return nil
 }
 
-func readFolder(folder string) ([]*unstructured.Unstructured, error) {
+// ReadFolder returns the objects of all files in a folder.
+func ReadFolder(folder string) ([]*unstructured.Unstructured, error) {
 	files, err := filepath.Glob(filepath.Join(folder, "*.yaml"))
 	if err != nil {
 		return nil, fmt.Errorf("list %s: %w", folder, err)

@@ -65,20 +65,20 @@ func isReady(node corev1.Node) bool {
 // keep plays other components until ctx ends. The API server may be away for as long
 // as etcd has no quorum: that is not the lab's failure, so it is logged once per
 // change.
-func (p *Plane) keep(ctx context.Context) {
-	ticker := time.NewTicker(keepInterval)
+func keep(ctx context.Context, who string, every time.Duration, play func(context.Context) error) {
+	ticker := time.NewTicker(every)
 	defer ticker.Stop()
 	last := ""
 	for {
 		state := ""
-		if err := p.playOthers(ctx); err != nil {
+		if err := play(ctx); err != nil {
 			state = err.Error()
 		}
 		if ctx.Err() != nil {
 			return
 		}
 		if state != last {
-			fmt.Fprintf(os.Stdout, "%s other components: %s\n", time.Now().UTC().Format(time.RFC3339), state)
+			fmt.Fprintf(os.Stdout, "%s %s: %s\n", time.Now().UTC().Format(time.RFC3339), who, state)
 			last = state
 		}
 		select {

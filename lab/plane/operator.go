@@ -21,8 +21,8 @@ import (
 const (
 	operatorNamespace = "openshift-etcd-operator"
 	operatorAccount   = "etcd-operator"
-	// operatorTokenLife is longer than labs live.
-	operatorTokenLife = 48 * time.Hour
+	// tokenLife is longer than labs live.
+	tokenLife = 48 * time.Hour
 )
 
 // Where an operator's pod finds what it needs to reach etcd.
@@ -86,16 +86,24 @@ func writeBelow(path string, data []byte) error {
 	return nil
 }
 
+func (p *Plane) token(ctx context.Context, namespace, account string) (string, error) {
+	seconds := int64(tokenLife.Seconds())
+	token, err := p.client.CoreV1().ServiceAccounts(namespace).CreateToken(ctx, account,
+		&authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: &seconds}}, metav1.CreateOptions{})
+	if err != nil {
+		return "", fmt.Errorf("get a token for %s: %w", account, err)
+	}
+	return token.Status.Token, nil
+}
+
 // giveOperatorToken writes a kubeconfig with which the operator is its service
 // account, and has the rights of its manifests and no others.
 func (p *Plane) giveOperatorToken(ctx context.Context) error {
-	seconds := int64(operatorTokenLife.Seconds())
-	token, err := p.client.CoreV1().ServiceAccounts(operatorNamespace).CreateToken(ctx, operatorAccount,
-		&authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: &seconds}}, metav1.CreateOptions{})
+	token, err := p.token(ctx, operatorNamespace, operatorAccount)
 	if err != nil {
-		return fmt.Errorf("get a token for the operator: %w", err)
+		return err
 	}
-	config, err := certs.TokenKubeconfig("https://"+operatorAPI, p.kubeAuthority.Certificate, token.Status.Token)
+	config, err := certs.TokenKubeconfig("https://"+operatorAPI, p.kubeAuthority.Certificate, token)
 	if err != nil {
 		return err
 	}

@@ -297,7 +297,10 @@ func (p *Plane) Up(ctx context.Context) error {
 			return err
 		}
 	}
-	go p.keep(ctx)
+	go keep(ctx, "other components", keepInterval, p.playOthers)
+	if err := p.startMonitoring(ctx); err != nil {
+		return err
+	}
 	if !p.options.Bootstrap {
 		p.enter("waiting for nodes")
 		if err := p.waitNodes(ctx); err != nil {

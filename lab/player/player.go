@@ -26,6 +26,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/history"
 	"github.com/openshift/cluster-etcd-operator/lab/load"
 	"github.com/openshift/cluster-etcd-operator/lab/members"
+	"github.com/openshift/cluster-etcd-operator/lab/monitoring"
 	"github.com/openshift/cluster-etcd-operator/lab/observer"
 	"github.com/openshift/cluster-etcd-operator/lab/scenario"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -39,6 +40,8 @@ const (
 	aftermath = 5 * time.Second
 	// readBackDeadline bounds reading everything back.
 	readBackDeadline = 30 * time.Second
+	// fetchDeadline bounds all questions to Prometheus.
+	fetchDeadline = 2 * time.Minute
 )
 
 // Config says what to play.
@@ -53,6 +56,8 @@ type Config struct {
 	PrivateEtcd bool
 	// EtcdVersion is another version than that of the parts, or empty.
 	EtcdVersion string
+	// Manifests is the folder with those of the operator.
+	Manifests string
 }
 
 // ErrStopped says that the scenario was not played to its end; the recording
@@ -115,7 +120,7 @@ func Play(ctx context.Context, config Config, out io.Writer) error {
 	if stopped != nil {
 		text = stopped.Error()
 	}
-	if err := p.writer.Close(text); err != nil {
+	if err := errors.Join(p.writer.Close(text), p.monitoring(ctx).Write(config.Folder)); err != nil {
 		return err
 	}
 	if stopped != nil {
@@ -130,7 +135,7 @@ func (p *Player) start() history.Start {
 		Scenario: s.Name, Source: s.Source, Seed: p.config.Seed, PrivateEtcd: p.config.PrivateEtcd, EtcdVersion: p.config.EtcdVersion, ByHand: s.ByHand, FormerOperator: s.FormerOperator,
 		ControlPlanes: s.ControlPlanes, Victims: s.Chosen, LoadClients: s.Load.Clients, LoadWrites: s.Load.Writes,
 		MaxWriteGap: time.Duration(s.MaxWriteGap), MinVoters: s.MinVoters, Gone: s.Gone,
-		Unfinished: s.Unfinished, Delayed: s.Delayed, Assertions: s.Assertions(),
+		Unfinished: s.Unfinished, Delayed: s.Delayed, Assertions: s.Assertions(), Alerts: s.Alerts,
 	}
 }
 
@@ -208,6 +213,20 @@ func (p *Player) play(ctx context.Context) error {
 		}
 	}
 	return err
+}
+
+// monitoring returns what Prometheus knows of the run.
+func (p *Player) monitoring(ctx context.Context) history.Monitoring {
+	if _, absent := monitoring.Program(p.config.Operator != ""); absent != "" {
+		return history.Monitoring{Absent: absent}
+	}
+	ctx, cancel := context.WithTimeout(ctx, fetchDeadline)
+	defer cancel()
+	found, err := monitoring.Fetch(ctx, p.config.Manifests, time.Now().Add(-p.writer.Now()))
+	if err != nil {
+		return history.Monitoring{Problem: err.Error()}
+	}
+	return found
 }
 
 func (p *Player) takeSteps(ctx context.Context) error {

@@ -18,8 +18,9 @@ import (
 
 // The files that Write makes.
 const (
-	HTMLFile = "report.html"
-	JSONFile = "report.json"
+	HTMLFile      = "report.html"
+	JSONFile      = "report.json"
+	DashboardFile = "dashboard.html"
 )
 
 // mostRowsOfTable bounds the tables of the page; the JSON file has everything.
@@ -34,9 +35,18 @@ var pageSource string
 var pageTemplate = template.Must(template.New("page").Parse(pageSource))
 
 // Write makes the report of a recording and puts it into folder, as HTMLFile and
-// as JSONFile. It returns the path of the HTML file.
+// as JSONFile, and DashboardFile if there are series. It returns the path of the HTML file.
 func Write(folder string, recording history.Recording, verdict oracle.Verdict) (string, error) {
 	r := Build(recording, verdict)
+	if r.Dashboard != "" {
+		var html bytes.Buffer
+		if err := renderDashboard(&html, recording); err != nil {
+			return "", err
+		}
+		if err := os.WriteFile(filepath.Join(folder, r.Dashboard), html.Bytes(), 0o644); err != nil {
+			return "", fmt.Errorf("keep the dashboard: %w", err)
+		}
+	}
 	var html bytes.Buffer
 	if err := Render(&html, r); err != nil {
 		return "", err

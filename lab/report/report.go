@@ -54,6 +54,11 @@ type Report struct {
 	Restarts []Restart `json:"restarts"`
 	Operator Operator  `json:"operator"`
 	Writes   Writes    `json:"writes"`
+	// Alerts is the table of faults and alerts. Dashboard is the file beside the report;
+	// without one, NoMonitoring says why.
+	Alerts       []oracle.Raised `json:"alerts,omitempty"`
+	Dashboard    string          `json:"dashboard,omitempty"`
+	NoMonitoring string          `json:"noMonitoring,omitempty"`
 }
 
 // Setting is what the run was made with.
@@ -169,6 +174,10 @@ func Build(recording history.Recording, verdict oracle.Verdict) Report {
 	r.Restarts = b.restarts()
 	r.Operator = b.operator(r.Faults)
 	r.Writes = b.writes()
+	r.Alerts, r.NoMonitoring = verdict.Alerts, cmp.Or(recording.Monitoring.Absent, recording.Monitoring.Problem)
+	if len(recording.Monitoring.Rows) > 0 {
+		r.Dashboard = DashboardFile
+	}
 	r.fill()
 	return r
 }

@@ -59,6 +59,8 @@ type Scenario struct {
 	// Unfinished says that the scenario does not end with as many healthy voters as
 	// desired, each on a Machine that stays; otherwise that is waited for.
 	Unfinished bool `yaml:"unfinished"`
+	// Alerts must be pending at least, and may fire.
+	Alerts []string `yaml:"alerts"`
 	// Deadline bounds all steps together.
 	Deadline Duration `yaml:"deadline"`
 	// Always must hold from the first step to the last.

@@ -346,6 +346,7 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 		}
 	}
 	config := player.Config{File: file, Source: s.Source, Seed: options.seed, Folder: folder, PrivateEtcd: s.PrivateEtcd, EtcdVersion: options.etcd}
+	config.Manifests = filepath.Join(lab.Programs, "manifests")
 	lab.ControlPlanes, lab.Workers, lab.PrivateEtcd = s.ControlPlanes, s.Workers, s.PrivateEtcd
 	lab.Arbiters, lab.UserProvisioned, lab.Families = s.Arbiters, s.UserProvisioned, nil
 	for _, family := range s.IPFamilies {
