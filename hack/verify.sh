@@ -76,10 +76,10 @@ check_alerts() {
 		echo "promtool is not installed: install the package prometheus"
 		return 1
 	}
-	mkdir "$scratch/alerts" && cp test/alerts/*.yaml "$scratch/alerts" || return 1
+	cp -r test/alerts "$scratch/alerts" || return 1
 	# What promtool reads is below spec.
 	sed '1,/^spec:/d; s/^  //' manifests/0000_90_etcd-operator_03_prometheusrule.yaml >"$scratch/alerts/rules.yaml"
-	promtool check rules "$scratch/alerts/rules.yaml" && promtool test rules "$scratch"/alerts/{fire,quiet,days}.yaml || return 1
+	promtool check rules "$scratch/alerts/rules.yaml" && promtool test rules "$scratch"/alerts/{fire,quiet,days,speed,recorded/*}.yaml || return 1
 	# The dashboard's questions are checked as rules; the console fills in the interval.
 	# shellcheck disable=SC2016 # that is its variable
 	{

@@ -74,7 +74,7 @@ test-scenarios: operator build ## Play every scenario with the operator, the fir
 	failed=0; \
 	for seed in $(FULL_SEEDS); do ../bin/etcdlab run --seed $$seed $(REPEATED) || failed=1; done; \
 	others=$$(../bin/etcdlab list --names | grep -vxF "$$(printf '%s\n' $(REPEATED))"); \
-	../bin/etcdlab run --seed $(SEED) $$others || failed=1; \
+	../bin/etcdlab run --seed $(SEED) $$others ../test/alerts/scenarios/{lost-hosts,full-database}.yaml || failed=1; \
 	exit $$failed
 
 .PHONY: selftest

@@ -22,7 +22,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/test/integration/process"
 )
 
-// Situation D3, without an API server: nobody but the hosts helps.
+// Situation D3, without an API server: nobody but the hosts helps. Scenario full-database in test/alerts has one.
 func TestAFullEtcdAcceptsWritesAgain(t *testing.T) {
 	t.Parallel()
 	c := start(t, etcdclienttest.Spec{Voters: 3})

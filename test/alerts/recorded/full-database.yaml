@@ -1,0 +1,459 @@
+# hack/record-alerts.sh has recorded this in scenario full-database. People write the interval, and the expected samples at the end.
+rule_files: [../rules.yaml]
+evaluation_interval: 1m0s
+tests:
+- interval: 1m0s
+  input_series:
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '221+15x2 267 273 277 285+6x2 306 313 322 333 340 353 362 373 380 390 399+11x2 434+9x2 457 468 474 476 476 477+0x6 494 513 525 530 531 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '237 252+17x2 294 300 310 318 324 335 343 353 365 373 387 397 408 416 428 437+12x2 475+9x2 499 511 517 520 520 522+0x6 539 560 573 578 579 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '256 271+19x2 317 324 336 347 353 365 374 385 398 406 420 430 441 450 462 471 485 497 512+10x2 538 552 559 562 562 564+0x6 582 603 616 621 622 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-0"}', values: '272 288+20x2 338 345 360 372 380 393 404 418 431 439 454 464 476 485 497 506 520 532 547 557 568 574 589 597 600 600 602+0x6 620 641 655 660 661 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-0"}', values: '281 299 320 340 351 359 374 387 399 413 426 441 454 462 478 488 501 510 522 531 545 557 573 583 595 602 617 627 630 630 632+0x6 651 672 686 691 692 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-0"}', values: '292 312 333 353 365 376 391+14x2 434 447 463 476 484 500 510 523 532 544 553 567 579 595 606 618 629 644 654 658 658 660+0x6 679 700 716 722 723 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-0"}', values: '296+21x3 371 382 398+14x2 442 455 471 484 492 508 518 531 540 552 561 575 587 603 614 626 637 653 663 667 667 669+0x6 688 709 725 731 732 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.128",node="master-0"}', values: '297+21x3 372 383 399+14x2 443 456 472 485 493 509 519 532 541 553 562 576 588 604 615 627 638 654 665 669 669 671+0x6 690 711 728 734 735 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.256",node="master-0"}', values: '297+21x3 372 383 399+14x2 443 456 472 485 493 509 519 532 541 553 562 576 588 604 615 627 638 654 665 669 669 671+0x6 690 711 729 735 736 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '297+21x3 372 383 399+14x2 443 456 472 485 493 509 519 532 541 553 562 576 588 604 615 627 638 654 665 669 669 671+0x6 690 711 729 735 736 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '233+20x3 300 308 315 320 327 340 352 356 366+11x2 398 409 419 427+11x2 458+11x2 488 494 503 510 510 512+0x7 529 547 556 560 560 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '251 272 294 314 321+9x2 346 354 368 380 386 398+11x3 443 455 464 476+11x2 511 522 530 536 547 555 555 557+0x7 576 595 604 608 609 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-1"}', values: '266 287 310 330 337 347 358+8x2 388 400 408+12x3 455+12x2 488 501 513 524 537 549 559 566 577 585 585 587+0x7 607 627 637 642 643 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '281 303 327 347 358 370+11x2 402 418 432 443+12x3 490+12x2 523 536 548 559 573 585 596 605+11x2 627 629+0x7 649 669 679 684 685 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-1"}', values: '287 309 334 355 368+12x2 403 417 434+14x2 474+12x2 509+12x2 542 555 567 578 592+12x2 627 639 652 652 654+0x7 674 694 704 709 710 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-1"}', values: '296+25x2 367+13x4 433 450 464 479+12x3 526+12x2 559 572 584 595 609+12x2 644 658 671 671 673+0x7 693 714 724 729 730 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-1"}', values: '299+25x2 370+13x4 436 454 468 484+12x3 531+12x2 564 577 589 600 614+12x3 664 677 677 679+0x7 699 720 731 736 737 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.512",node="master-1"}', values: '299+25x2 370+13x4 436 454 468 484+12x3 531+12x2 564 577 589 600 614+12x3 664 677 677 679+0x7 699 720 731 736 737 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="1.024",node="master-1"}', values: '299+25x2 370+13x4 436 454 468 484+12x3 531+12x2 564 577 589 600 614+12x3 664 677 677 679+0x7 699 720 732 737 738 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '299+25x2 370+13x4 436 454 468 484+12x3 531+12x2 564 577 589 600 614+12x3 664 677 677 679+0x7 699 720 732 737 738 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '236 255 276 291 299 308 313 319 326 337 342 350 360 369 380+10x2 411 419 428+12x2 461 471 483 486+6x2 502 502 503+0x6 520 539 554 557 558 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-2"}', values: '248 268 289 306+9x2 330+7x2 357 365 374 385 395+11x3 440+9x2 472 484 495 505 518 526 532 540 544 544 545+0x6 562 583 598 602 603 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-2"}', values: '256+21x2 315+9x2 340 349 357 371 380 390 402+11x2 436 447 459+9x2 491 504 516 526 539 548 555 563 567 567 569+0x6 586 607 622 626 627 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-2"}', values: '272 294 315 335 345+9x2 374 385 400 411+13x2 448 459+12x2 496+9x2 528+13x2 564 577 586 594 603 608 608 610+0x6 627 648 663 668 669 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-2"}', values: '288 310+21x2 363 373 384 396 407 423 435+13x2 472 483+12x2 520+9x2 552+13x2 588 601 613 627 638 643 643 645+0x6 662 683 698 703 704 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-2"}', values: '293 317+22x2 372+12x2 410 422 439+14x2 480+11x2 514 526 539+9x2 571+13x2 607 620 632 646 659 664 664 666+0x6 683 704 720 725 726 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-2"}', values: '296 320 343 365 376+13x2 417 429 446 461 475 488+11x2 522 534 547+9x2 579+13x2 615+13x2 655 668 673 673 675+0x6 692 713 731 736 737 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.128",node="master-2"}', values: '299 323 346 368 379+13x2 420 432 449 464 478 491+11x2 525 537 550+9x2 582+13x2 618+13x2 658 671 676 676 678+0x6 695 716 734 739 740 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.256",node="master-2"}', values: '299 323 346 368 379+13x2 420 432 449 464 478 491+11x2 525 537 550+9x2 582+13x2 618+13x2 658 671 676 676 678+0x6 695 716 734 739 740 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.512",node="master-2"}', values: '299 323 346 368 379+13x2 420 432 449 464 478 491+11x2 525 537 550+9x2 582+13x2 618+13x2 658 671 676 676 678+0x6 695 716 735 740 741 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '299 323 346 368 379+13x2 420 432 449 464 478 491+11x2 525 537 550+9x2 582+13x2 618+13x2 658 671 676 676 678+0x6 695 716 735 740 741 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '0+0x41 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '0+0x41 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '0+0x41 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '0+0x41 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-0"}', values: '31178752 33198080 34201600 35217408 37228544 44244992 44244992 47263744 50278400 53297152 55308288 58327040+0x12 60338176 63352832 64360448+1003520x2 66367488+0x9 95420416 1196032 1196032 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-1"}', values: '34123776 35135488 36143104 37158912 40185856 42192896 44195840 47210496 49221632 52240384 53243904 57262080+0x12 60276736+1003520x2 65298432+0x11 93360128+0x2 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-2"}', values: '32169984 32169984 34189312 37216256 38223872 46247936 46247936 47255552 52273152 52273152 54280192 58298368+0x12 59305984 64327680 65331200 65331200 66334720+0x10 95436800+0x2 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-0"}', values: '24707072 27774976 28844032 28979200 31948800+2031616x2 39026688 41066496 44109824 46145536 50196480 49213440 49238016 49274880 49295360 49299456 49348608 49373184 49401856 49438720 49418240 49471488 49467392 50491392 52527104 53583872 56569856 56582144 56582144 56594432+0x6 55611392 55603200 16363520 1187840 1191936 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-1"}', values: '24731648 26763264 27877376 28934144 31956992 34988032 37015552 40067072 41086976 46153728 47173632 49168384 49233920 49254400 49307648 49311744 49319936 49340416 49373184 49385472 49455104 49451008 49496064 49496064 51539968 52580352 54603776 57618432 57618432 56614912+0x7 55631872 53641216 16351232 11370496 1314816 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-2"}', values: '26726400 25784320 26873856 28930048 30949376 32985088 38010880 39038976 45101056 43106304 45162496 49172480 49217536 49258496 49246208 49303552 49344512 49324032 49385472 49410048 49422336 49430528 49451008 49496064 50540544 55562240 53579776 55627776 56586240 56586240 55590912+0x7 55595008 13316096 11374592 11374592 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '1+0x41 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '1+0x41 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '1+0x41 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="4fe026207995a320",job="etcd",node="master-2"}', values: '1+0x41 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="b83f7752604dc923",job="etcd",node="master-2"}', values: '1+0x41 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="c35b71d297498dc2",job="etcd",node="master-2"}', values: '1+0x41 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="4fe026207995a320",job="etcd",node="master-1"}', values: '1+0x41 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="b83f7752604dc923",job="etcd",node="master-1"}', values: '1+0x41 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="c35b71d297498dc2",job="etcd",node="master-1"}', values: '1+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-1"}', values: '2+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0032",node="master-1"}', values: '2+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0064",node="master-1"}', values: '2+0x39 3 3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-1"}', values: '2+0x21 3+0x5 4+0x5 5+0x5 6 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-1"}', values: '2+0x15 3+0x5 4+0x5 5+0x5 6+0x5 8 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-1"}', values: '2+0x9 3+0x5 5+0x5 7+0x5 9+0x5 11+0x5 13 13 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-1"}', values: '2+0x3 3+0x5 5+0x5 7+0x5 9+0x5 11+0x5 13+0x5 15 15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-1"}', values: '2+0x3 4+0x5 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-1"}', values: '4+0x3 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-1"}', values: '6+0x3 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-1"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22 22 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-1"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22 22 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-1"}', values: '10+0x3 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22+0x5 24 24 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-2"}', values: '4+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0064",node="master-2"}', values: '4+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-2"}', values: '4+0x27 5+0x5 6+0x5 7 7 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-2"}', values: '4+0x21 5+0x5 6+0x5 7+0x5 8 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-2"}', values: '4+0x15 5+0x5 7+0x5 9+0x5 11+0x5 13 13 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-2"}', values: '4+0x9 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-2"}', values: '4+0x3 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-2"}', values: '5+0x3 7+0x5 9+0x5 11+0x5 13+0x5 15+0x5 17+0x5 19 19 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-2"}', values: '6+0x3 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22 22 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-2"}', values: '10+0x3 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22+0x5 24 24 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-2"}', values: '12+0x3 14+0x5 16+0x5 18+0x5 20+0x5 22+0x5 24+0x5 26 26 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-0"}', values: '4+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0032",node="master-0"}', values: '4+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0064",node="master-0"}', values: '4+0x39 5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-0"}', values: '4+0x21 5+0x11 6+0x5 7 7 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-0"}', values: '4+0x21 5+0x5 6+0x5 7+0x5 9 9 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-0"}', values: '4+0x15 5+0x5 7+0x5 9+0x5 11+0x5 13 13 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-0"}', values: '4+0x9 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-0"}', values: '4+0x3 5+0x5 7+0x5 9+0x5 11+0x5 13+0x5 15+0x5 17 17 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-0"}', values: '4+0x3 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-0"}', values: '6+0x3 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-0"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22 22 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-0"}', values: '9+0x3 11+0x5 13+0x5 15+0x5 17+0x5 19+0x5 21+0x5 23 23 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-0"}', values: '12+0x3 14+0x5 16+0x5 18+0x5 20+0x5 22+0x5 24+0x5 26 26 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-1"}', values: '2+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0032",node="master-1"}', values: '2+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0064",node="master-1"}', values: '2+0x39 3 3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-1"}', values: '2+0x21 3+0x5 4+0x5 5+0x5 6 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-1"}', values: '2+0x15 3+0x5 4+0x5 5+0x5 7+0x5 9 9 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-1"}', values: '2+0x9 3+0x5 5+0x5 7+0x5 9+0x5 11+0x5 13 13 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-1"}', values: '2+0x3 3+0x5 5+0x5 7+0x5 9+0x5 11+0x5 13+0x5 15 15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-1"}', values: '2+0x3 4+0x5 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-1"}', values: '4+0x3 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-1"}', values: '6+0x3 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-1"}', values: '6+0x3 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-1"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22 22 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-1"}', values: '10+0x3 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22+0x5 24 24 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-0"}', values: '4+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0064",node="master-0"}', values: '4+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-0"}', values: '4+0x21 5+0x11 6+0x5 7 7 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-0"}', values: '4+0x15 5+0x5 7+0x5 8+0x5 10+0x5 11 11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-0"}', values: '4+0x9 5+0x5 7+0x5 9+0x5 11+0x5 13+0x5 15 15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-0"}', values: '4+0x9 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.2048",node="master-0"}', values: '4+0x3 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-0"}', values: '6+0x3 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-0"}', values: '7+0x3 9+0x5 11+0x5 13+0x5 15+0x5 17+0x5 19+0x5 21 21 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-0"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22 22 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-0"}', values: '10+0x3 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22+0x5 24 24 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-0"}', values: '12+0x3 14+0x5 16+0x5 18+0x5 20+0x5 22+0x5 24+0x5 26 26 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-2"}', values: '4+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0064",node="master-2"}', values: '4+0x41 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-2"}', values: '4+0x33 5+0x5 6 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-2"}', values: '4+0x21 5+0x5 6+0x5 7+0x5 8 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-2"}', values: '4+0x15 5+0x5 7+0x5 9+0x5 11+0x5 13 13 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-2"}', values: '4+0x9 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.2048",node="master-2"}', values: '4+0x3 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-2"}', values: '4+0x3 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-2"}', values: '6+0x3 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22 22 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-2"}', values: '10+0x3 12+0x5 14+0x5 16+0x5 18+0x5 20+0x5 22+0x5 24 24 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-2"}', values: '12+0x3 14+0x5 16+0x5 18+0x5 20+0x5 22+0x5 24+0x5 26 26 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-0"}', values: '1+0x41 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-1"}', values: '1+0x41 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-2"}', values: '1+0x41 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="4fe026207995a320"}', values: '1+0x41 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-1",server_id="c35b71d297498dc2"}', values: '1+0x41 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-2",server_id="b83f7752604dc923"}', values: '1+0x41 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-0"}', values: '1+0x38 2 3 3 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-1"}', values: '1+0x38 2 3 3 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-2"}', values: '1+0x38 2 3 3 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-0"}', values: '0+0x38 1+0x2 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-1"}', values: '0+0x41 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-0"}', values: '67108864+0x41 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-1"}', values: '67108864+0x41 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-2"}', values: '67108864+0x41 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="MemberList",job="etcd",node="master-1"}', values: '1+0x41 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="MemberList",job="etcd",node="master-2"}', values: '1+0x41 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-0"}', values: '1+0x29 2+0x11 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-1"}', values: '1+0x29 2+0x11 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-2"}', values: '2+0x29 3+0x11 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-0"}', values: '15 19 22 27+0x9 29 31 35+0x9 37 39 43+0x9 45 48 52+3x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-1"}', values: '1 2+0x11 3+0x11 4+0x11 5+0x4 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-2"}', values: '1+0x2 2+0x11 3+0x8 4+0x2 5+0x11 6+0x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Compact",job="etcd",node="master-0"}', values: '0+0x38 1 2 2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Compact",job="etcd",node="master-1"}', values: '0+0x38 1 2 2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Compact",job="etcd",node="master-2"}', values: '0+0x38 1+0x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Defragment",job="etcd",node="master-0"}', values: '0+0x39 1 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Defragment",job="etcd",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="LeaseGrant",job="etcd",node="master-0"}', values: '10 10 12 12 14 14 16 16 18 18 20 21 23 23 25 25 27 27 29 29 31 31 33 34 36 36 38+0x15 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-0"}', values: '494 520 545 574 599 625 650 676+25x3 777 802+26x2 883 908 934 959 985 1010 1036 1061 1087+25x2 1158 1186 1211 1237 1262 1288 1313 1339 1364 1390 1415+26x2 1494 1522 1549 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-1"}', values: '416 437 456 476 497 517+21x2 578 599 619 640 660 684 704 725 744 766 786 807 827 848 868 889 909 930 946 967 987 1008 1028 1049 1069 1090 1109+21x2 1175 1193 1213 1234 1256 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-2"}', values: '410 430 449+21x3 532 553 573 592+21x2 654+21x2 719 739 760 780 801 821 842 862 883+20x2 939 961 981 1002 1022 1043 1063 1084 1104 1125 1145+21x2 1207+23x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MoveLeader",job="etcd",node="master-0"}', values: '0+0x38 1+0x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MoveLeader",job="etcd",node="master-2"}', values: '0+0x39 1 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-0"}', values: '977 1033 1083 1146 1190 1228 1277 1315 1352 1397 1433 1477 1519 1557 1603 1645 1690 1731 1771 1817 1858 1897 1941+41x2 2062 2102+44x2 2228 2268 2312 2352 2391 2425 2467 2506 2566 2630 2677+44x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-1"}', values: '758 787 821+30x2 906 937+28x2 1018 1047 1074 1102+31x3 1225+26x3 1331 1356 1385 1413 1438 1467 1493 1526 1553 1582 1608 1638 1666 1692 1717 1744 1774 1803 1828 1857+30x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-2"}', values: '924 975 1028 1085+46x2 1228 1272 1317 1360 1407 1457 1502 1548 1598 1650 1698 1747+45x2 1884 1933 1979 2023 2073 2112 2163 2212 2279 2341 2407 2496 2580 2654 2717 2795 2882 2963 3053+87x2 3312 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-0"}', values: '498 526 553 584 609 635 660 686+25x3 787 812 840 867 898 923 949 974 1000 1025 1051 1076 1103 1128 1155 1177 1207 1232 1258 1283 1309 1334 1360 1385 1411 1436+28x2 1521 1549 1578 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-1"}', values: '502+28x2 587 613 638+26x2 715 741 766 792 817 847 874 903 927 954 979 1005 1030 1056 1081 1107 1132 1159 1182 1211 1236 1262 1287 1314 1339 1365+25x2 1441 1471 1495 1526 1554 1583 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-2"}', values: '498 526 553 583 609 634+26x2 711 735+26x2 812 839 867 899 924 950 975 1001 1026 1052 1077 1103 1128 1152 1177 1207 1232 1258 1283 1309 1334 1360 1384 1411 1436 1462 1491 1522 1550 1579 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-0"}', values: '300 321 340 360 365 369 377 382 386 394 398 406 410 410 416 419+4x2 429 435+2x2 445 447 450 456 460 465+0x9 485 507 517+0x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-1"}', values: '11+0x41 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-2"}', values: '121+9x2 147 157 166 176 184 194 201 213 221 231 240 248 259 269 277 286 294 306 316 324 333 341 350 363 370 371+0x13 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OutOfRange",grpc_method="Compact",job="etcd",node="master-0"}', values: '0+0x40 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OutOfRange",grpc_method="Compact",job="etcd",node="master-1"}', values: '0+0x40 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OutOfRange",grpc_method="Compact",job="etcd",node="master-2"}', values: '0+0x39 1 2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="LeaseGrant",job="etcd",node="master-0"}', values: '0+0x27 2 2 4 4+1x2 8 8 11 13 14 16 19 19 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="Txn",job="etcd",node="master-0"}', values: '0+0x27 6 8 9 11 14 15 15 17 17 27 28 30 34 40 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="Txn",job="etcd",node="master-2"}', values: '0+0x27 57 104 164 233 309 364 405 459 530 607 674 740 816 881 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Range",job="etcd",node="master-0"}', values: '0+0x38 1+0x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unknown",grpc_method="Alarm",job="etcd",node="master-0"}', values: '0+0x38 1+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-0"}', values: '3 3 4+0x12 5+0x11 6+0x10 8 10 10 12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-0"}', values: '6 6 8 11+0x11 14+0x10 15 19+0x9 21 23 27 28 31 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-0"}', values: '10+3x2 21+0x9 23 25 29+0x9 31 33 37+0x9 39 42 47+3x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-0"}', values: '15 19 22 27+0x9 29 31 35+0x9 37 39 43+0x9 45 48 53+3x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-0"}', values: '15 19 22 27+0x9 29 31 35+0x9 37 39 43+0x9 45 48 53+3x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-1"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-1"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-1"}', values: '0 1+0x11 2+0x23 3+0x4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-1"}', values: '0 1+0x11 2+0x11 3+0x11 4+0x4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.1",node="master-1"}', values: '1 2+0x11 3+0x11 4+0x11 5+0x4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-1"}', values: '1 2+0x11 3+0x11 4+0x11 5+0x4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-2"}', values: '0+0x38 1+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-2"}', values: '0+0x23 1+0x14 2+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-2"}', values: '1+0x2 2+0x11 3+0x8 4+0x14 5+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-2"}', values: '1+0x2 2+0x11 3+0x8 4+0x14 5+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.1",node="master-2"}', values: '1+0x2 2+0x11 3+0x8 4+0x2 5+0x11 6+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-2"}', values: '1+0x2 2+0x11 3+0x8 4+0x2 5+0x11 6+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.005",node="master-0"}', values: '0+0x40 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.01",node="master-0"}', values: '0+0x39 1 2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.1",node="master-0"}', values: '0+0x39 1 2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.25",node="master-0"}', values: '0+0x38 1+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="+Inf",node="master-0"}', values: '0+0x38 1+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.005",node="master-1"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.01",node="master-1"}', values: '0+0x40 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.025",node="master-1"}', values: '0+0x40 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.05",node="master-1"}', values: '0+0x39 1 2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="1",node="master-1"}', values: '0+0x39 1 2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="2.5",node="master-1"}', values: '0+0x38 1+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="+Inf",node="master-1"}', values: '0+0x38 1+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.005",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.01",node="master-2"}', values: '0+0x39 1 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.025",node="master-2"}', values: '0+0x39 1 2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.05",node="master-2"}', values: '0+0x39 1 2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.1",node="master-2"}', values: '0+0x38 1+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="+Inf",node="master-2"}', values: '0+0x38 1+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Defragment",job="etcd",le="0.005",node="master-0"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Defragment",job="etcd",le="0.1",node="master-0"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Defragment",job="etcd",le="0.25",node="master-0"}', values: '0+0x39 1 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Defragment",job="etcd",le="+Inf",node="master-0"}', values: '0+0x39 1 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Defragment",job="etcd",le="0.005",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Defragment",job="etcd",le="+Inf",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.005",node="master-0"}', values: '4+0x5 6+0x3 7 7 9+0x5 10+0x3 11+1x2 13 14 14 15 15 17 17+1x3 20 23+1x2 25+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.01",node="master-0"}', values: '7 7 8 8 9 9 11 11 12 12 13 13 15 15 16+0x3 17 17 19 19 21 22 24 24 26 26 28 28 30 30+1x2 34 34 37 39+1x2 44 44 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.025",node="master-0"}', values: '8 8 10 10 12 12 14 14 16 16 18 18 20 20 22 22 24 24 26 26 28 28 30 31 33 33 35 35 37 37 39 39+1x2 43 43 46 48+1x2 53 53 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.05",node="master-0"}', values: '10 10 12 12 14 14 16 16 18 18 20 21 23 23 25 25 27 27 29 29 31 31 33 34 36 36 38 38 40 40 42 42+1x2 46 46 49 51+1x2 56 56 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.25",node="master-0"}', values: '10 10 12 12 14 14 16 16 18 18 20 21 23 23 25 25 27 27 29 29 31 31 33 34 36 36 38 38 40 40 42 42+1x2 46 46 49 51+1x2 56 56 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.5",node="master-0"}', values: '10 10 12 12 14 14 16 16 18 18 20 21 23 23 25 25 27 27 29 29 31 31 33 34 36 36 38 38 40 40 42 42+1x2 46 46 49 51 52 54 57 57 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="+Inf",node="master-0"}', values: '10 10 12 12 14 14 16 16 18 18 20 21 23 23 25 25 27 27 29 29 31 31 33 34 36 36 38 38 40 40 42 42+1x2 46 46 49 51 52 54 57 57 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-0"}', values: '468 492 515+25x4 637+25x3 736+24x2 809 836 858 884 908 933 957 983+23x2 1053 1076 1094+25x2 1170 1194 1220 1245 1269 1294 1317+25x2 1393 1417 1443 1470 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-0"}', values: '483 509 532 560+25x3 661+25x7 864 889 915 940 966 991 1017 1041 1066+24x2 1134+25x2 1210 1234 1260 1285 1311 1336 1362 1387+26x3 1492 1519 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-0"}', values: '489 515 540 569+25x3 670+25x5 821 847 876 901 927 952 978 1003 1029 1054 1080 1105 1129 1151 1177 1202 1228 1253 1279 1304 1330 1355 1381 1406+26x3 1512 1539 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-0"}', values: '494 520 545 574 599 625 650 676+25x3 777 802+26x2 883 908 934 959 985 1010 1036 1061 1087+25x2 1159 1186 1211 1237 1262 1288 1313 1339 1364 1390 1415+26x3 1521 1548 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.5",node="master-0"}', values: '494 520 545 574 599 625 650 676+25x3 777 802+26x2 883 908 934 959 985 1010 1036 1061 1087+25x2 1159 1186 1211 1237 1262 1288 1313 1339 1364 1390 1415+26x3 1521 1548 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="1",node="master-0"}', values: '494 520 545 574 599 625 650 676+25x3 777 802+26x2 883 908 934 959 985 1010 1036 1061 1087+25x2 1159 1186 1211 1237 1262 1288 1313 1339 1364 1390 1415+26x2 1494 1522 1549 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-0"}', values: '494 520 545 574 599 625 650 676+25x3 777 802+26x2 883 908 934 959 985 1010 1036 1061 1087+25x2 1159 1186 1211 1237 1262 1288 1313 1339 1364 1390 1415+26x2 1494 1522 1549 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-1"}', values: '404 421+19x2 480 499+21x2 560+20x3 639 660+20x2 719 740 760 781 801 822 842 863 883 901 917 938 958 979+20x4 1078 1098 1119 1141 1158 1177 1197 1219 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-1"}', values: '407+19x3 485 505+21x2 566 587 607 628 648 670+20x2 729 750 770 791 811 832 852 873+20x2 929 950 970 991 1011 1032 1052 1073 1092 1112 1133 1156 1173 1193 1214 1236 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-1"}', values: '414 434 453 473 494 514+21x2 575 596 616 637 657 680 700 721 740 762 782 803 823 844 864 885 905 926 942 963 983 1004 1024 1045 1065 1086 1105+21x2 1171 1189 1209 1230 1252 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-1"}', values: '415 436 455 475 496 516+21x2 577 598 618 639 659 683 703 724 743 765 785 806 826 847 867 888 908 929 945 966 986 1007 1027 1048 1068 1089 1108+21x2 1174 1192 1212 1233 1255 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-1"}', values: '417 438 457 477 498 518+21x2 579 600 620 641 661 685 705 726 745 767 787 808 828 849 869 890 910 931 947 968 988 1009 1029 1050 1070 1091 1110+21x2 1176 1194 1214 1235 1257 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-1"}', values: '417 438 457 477 498 518+21x2 579 600 620 641 661 685 705 726 745 767 787 808 828 849 869 890 910 931 947 968 988 1009 1029 1050 1070 1091 1110+21x2 1176 1194 1214 1235 1257 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-2"}', values: '401+19x3 479 500+20x3 579+21x2 641 661 682+20x2 743 763 784 804 825+20x3 904 919+20x2 980 1000 1021 1041 1062+20x3 1143+20x2 1204 1227 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-2"}', values: '406+19x2 464+21x2 526 547 567 586+21x2 648+21x2 710 730 751 771 792 812 833 853 874 894 913 929+20x2 990 1010 1031 1051 1072 1092 1113 1133 1154+20x2 1217 1240 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-2"}', values: '408+19x2 466+21x2 528 549 569 588+21x2 650+21x2 714 734 755 775 796 816 837 857 878 898 917 933 955 975 996 1016 1037 1057 1078 1098 1119 1139+21x2 1201+23x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-2"}', values: '410 430 449+21x3 532 553 573 592+21x2 654+21x2 719 739 760 780 801 821 842 862 883+20x2 939 961 981 1002 1022 1043 1063 1084 1104 1125 1145+21x2 1207+23x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-2"}', values: '411 431 450+21x3 533 554 574 593+21x2 655+21x2 720 740 761 781 802 822 843 863 884+20x2 940 962 982 1003 1023 1044 1064 1085 1105 1126 1146+21x2 1208+23x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-2"}', values: '411 431 450+21x3 533 554 574 593+21x2 655+21x2 720 740 761 781 802 822 843 863 884+20x2 940 962 982 1003 1023 1044 1064 1085 1105 1126 1146+21x2 1208+23x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="0.005",node="master-0"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="0.1",node="master-0"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="0.25",node="master-0"}', values: '0+0x38 1+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="+Inf",node="master-0"}', values: '0+0x38 1+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="0.005",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="0.1",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="0.25",node="master-2"}', values: '0+0x39 1 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="+Inf",node="master-2"}', values: '0+0x39 1 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-0"}', values: '563 587 612 639+28x2 731 756 778 807 835 864 895 922 952+29x2 1033 1062 1103 1140 1175 1209 1238 1264 1289 1308 1339 1380+35x2 1491 1528 1559 1587 1623+35x3 1757 1790 1832 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-0"}', values: '798 834 873 915 954 986 1031 1066 1100 1139 1174 1212 1253 1287 1325 1362 1403+36x2 1521 1561 1600 1641 1679 1712 1742 1774 1811 1853 1891 1930 1974 2014 2051 2085 2125 2162 2200 2242 2281 2322 2366 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-0"}', values: '943 994 1037 1100 1141 1178 1227+37x2 1346 1382 1426 1468 1506 1552 1594 1637 1678 1718 1764 1805 1844 1888 1927 1967 2004 2042+43x2 2166 2206 2250 2290 2329 2363 2405 2444 2485 2529 2574 2617 2661 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-0"}', values: '971 1026 1072 1135 1177 1214 1263 1301 1338 1383 1419 1463 1505 1543 1589 1631 1676 1717 1757 1803 1844 1883 1927+41x2 2047 2087+43x2 2211 2251 2295 2335 2374 2408 2450 2489 2540 2594 2639+44x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-0"}', values: '977 1033 1083 1146 1191 1228 1277 1315 1352 1397 1433 1477 1519 1557 1603 1645 1690 1731 1771 1817 1858 1897 1941+41x2 2062 2103+43x2 2227 2267 2311 2351 2390 2424 2466 2505 2565 2627 2672+44x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-0"}', values: '977 1033 1083 1146 1191 1228 1277 1315 1352 1397 1433 1477 1519 1557 1603 1645 1690 1731 1771 1817 1858 1897 1941+41x2 2062 2103 2147 2190 2228 2268 2312 2352 2391 2425 2467 2506 2566 2630 2676+44x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-0"}', values: '977 1033 1083 1146 1191 1228 1277 1315 1352 1397 1433 1477 1519 1557 1603 1645 1690 1731 1771 1817 1858 1897 1941+41x2 2062 2103 2147 2190 2228 2268 2312 2352 2391 2425 2467 2506 2566 2630 2677+44x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="1",node="master-0"}', values: '977 1033 1083 1146 1191 1228 1277 1315 1352 1397 1433 1477 1519 1557 1603 1645 1690 1731 1771 1817 1858 1897 1941+41x2 2062 2103 2147 2190 2228 2268 2312 2352 2391 2425 2467 2506 2566 2630 2678+44x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-0"}', values: '977 1033 1083 1146 1191 1228 1277 1315 1352 1397 1433 1477 1519 1557 1603 1645 1690 1731 1771 1817 1858 1897 1941+41x2 2062 2103 2147 2190 2228 2268 2312 2352 2391 2425 2467 2506 2566 2630 2678+44x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-1"}', values: '244 250 258 265 275 287 302+11x2 331 344 355 372 379+9x2 410 421 430 445 462 481 491 498 501+5x2 523 538 562 576 597 611 624 638 651 669 683 694 709+22x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-1"}', values: '494 507 527 540 560 576 603+19x2 658 682 702 726 744 767 786 809+18x2 865 889 912+20x2 968 983 997+22x2 1068 1093 1121 1145 1165+22x2 1238 1259 1275+26x2 1355 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-1"}', values: '686 705 733 758 785 806 837+28x2 917 946 972 1000 1029 1060 1089 1119+25x2 1195 1223 1248 1276 1303 1324 1349 1371 1401 1428 1457 1483 1513 1541 1567 1592 1619 1649 1675 1693+29x2 1781 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-1"}', values: '738 764 795+29x2 877 908+28x2 989 1018 1044 1072+31x3 1195+26x3 1301 1326 1355 1383 1406 1435 1458 1491 1518 1547 1573 1603 1631 1657 1682 1709 1739 1766 1785 1814+30x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-1"}', values: '756 785 818 848 879 903 934+28x2 1015 1044 1071 1099+31x3 1222+26x3 1328 1353 1382 1410 1434 1463 1487 1520 1547 1576 1602 1632 1660 1686 1711 1738 1768 1797 1820 1849+30x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-1"}', values: '758 787 821 851 882 906 937+28x2 1018 1047 1074 1102+31x3 1225+26x3 1331 1356 1385 1413 1438 1467 1493 1526 1553 1582 1608 1638 1666 1692 1717 1744 1774 1803 1827 1856+30x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-1"}', values: '758 787 821 851 882 906 937+28x2 1018 1047 1074 1102+31x3 1225+26x3 1331 1356 1385 1413 1438 1467 1493 1526 1553 1582 1608 1638 1666 1692 1717 1744 1774 1803 1828 1857+30x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-1"}', values: '758 787 821 851 882 906 937+28x2 1018 1047 1074 1102+31x3 1225+26x3 1331 1356 1385 1413 1438 1467 1493 1526 1553 1582 1608 1638 1666 1692 1717 1744 1774 1803 1828 1857+30x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-2"}', values: '325 331 343 356 368 391 416 435 459 472 498 525 555 581 594 608+17x2 671 693+37x2 791 808 823+12x2 866 909 960 1005 1071 1125 1164 1201 1235 1293 1337 1379 1424 1501 1563 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-2"}', values: '593 612 637 663 688 723 762 796 833 862 898 939 981 1018 1044 1079 1118 1145 1185 1222+45x2 1349 1381 1420 1442 1465 1498 1561 1623 1682 1756 1831+57x2 2005 2084 2152 2205 2273 2357 2436 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-2"}', values: '847 891 931 978 1024 1066 1114 1154 1198 1239 1282 1330 1374 1419 1463 1511 1558 1604 1647 1691 1737 1786 1832 1871 1917 1946 1987 2031 2097 2159 2224 2309 2393 2462 2524 2601 2687 2762 2830 2907 2994 3078 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-2"}', values: '906 955 1000 1054 1100 1142 1192 1235 1280 1321 1367 1417 1462 1508 1557 1609 1657 1706+45x2 1843 1892 1938 1983 2031 2066 2111 2155 2222 2284 2350 2439 2523 2597 2660 2739 2826+78x2 3062 3149 3234 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-2"}', values: '922 974 1025 1081 1128 1173 1224 1268 1313 1355 1402 1452 1497 1543 1593 1645 1693 1742+45x2 1879 1928+46x2 2069 2106 2155 2202 2269 2331 2397 2486 2570 2644 2707 2786 2873 2953 3043 3125 3212 3297 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-2"}', values: '924+52x2 1085 1132 1177 1228 1272 1317 1360 1407 1457 1502 1548 1598 1650 1698 1747+45x2 1884 1933+46x2 2074 2112 2163 2212 2279 2341 2407 2496 2580 2654 2717 2796 2883 2963 3054 3136 3223 3308 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-2"}', values: '924+52x2 1085 1132 1177 1228 1272 1317 1360 1407 1457 1502 1548 1598 1650 1698 1747+45x2 1884 1933+46x2 2074 2112 2163 2212 2279 2341 2407 2496 2580 2654 2717 2796 2883 2963 3054 3138 3225 3310 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="1",node="master-2"}', values: '924+52x2 1085 1132 1177 1228 1272 1317 1360 1407 1457 1502 1548 1598 1650 1698 1747+45x2 1884 1933+46x2 2074 2112 2163 2212 2279 2341 2407 2496 2580 2654 2717 2796 2883 2963 3054 3140 3227 3312 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-2"}', values: '924+52x2 1085 1132 1177 1228 1272 1317 1360 1407 1457 1502 1548 1598 1650 1698 1747+45x2 1884 1933+46x2 2074 2112 2163 2212 2279 2341 2407 2496 2580 2654 2717 2796 2883 2963 3054 3140 3227 3312 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-0"}', values: '491 519 545 574 599+24x2 673+25x5 826 853 884 909 935 959 985 1009 1035 1060 1086 1111 1138 1159 1187 1212 1238 1263 1289 1314 1340 1365 1391 1416 1444 1470 1497 1525 1554 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-0"}', values: '495 523 550 581 606 632 656 682+25x3 783 808 836 863 894 919 945 969 995 1019 1045 1070 1096 1121 1148 1170 1198 1223 1249 1274 1300 1325 1351 1376 1402 1427 1455+27x2 1537 1566 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-0"}', values: '497 525 552 583 608 634 659 685+25x3 786 811 839 866 897 922 948 973 999 1024 1050 1075 1102 1127 1154 1177 1206 1231 1257 1282 1308 1333 1359 1384 1410 1435+28x2 1518 1546 1575 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.05",node="master-0"}', values: '498 526 553 584 609 635 660 686+25x3 787 812 840 867 898 923 949 974 1000 1025 1051 1076 1103 1128 1155 1178 1207 1232 1258 1283 1309 1334 1360 1385 1411 1436+28x2 1519 1547 1576 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.1",node="master-0"}', values: '498 526 553 584 609 635 660 686+25x3 787 812 840 867 898 923 949 974 1000 1025 1051 1076 1103 1128 1155 1178 1207 1232 1258 1283 1309 1334 1360 1385 1411 1436+28x4 1577 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.5",node="master-0"}', values: '498 526 553 584 609 635 660 686+25x3 787 812 840 867 898 923 949 974 1000 1025 1051 1076 1103 1128 1155 1178 1207 1232 1258 1283 1309 1334 1360 1385 1411 1436+28x4 1577 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="1",node="master-0"}', values: '498 526 553 584 609 635 660 686+25x3 787 812 840 867 898 923 949 974 1000 1025 1051 1076 1103 1128 1155 1178 1207 1232 1258 1283 1309 1334 1360 1385 1411 1436+28x2 1521 1549 1578 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-0"}', values: '498 526 553 584 609 635 660 686+25x3 787 812 840 867 898 923 949 974 1000 1025 1051 1076 1103 1128 1155 1178 1207 1232 1258 1283 1309 1334 1360 1385 1411 1436+28x2 1521 1549 1578 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-1"}', values: '497+28x2 582 608 632 658+25x2 734 759 785 810 840 867 896 920 947 972 998 1023 1049+25x3 1150 1173 1202 1227 1253 1278 1305 1329 1355+25x2 1431 1461 1483+28x2 1568 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-1"}', values: '500+28x2 585 611 636+26x2 713 739 764 790 815 845 872 901 925 952 977 1003 1028 1054 1079 1105 1130 1157 1180 1209 1234 1260 1285 1312 1337 1363+25x2 1439 1469 1492+28x2 1577 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-1"}', values: '502+28x2 587 613 638+26x2 715 741 766 792 817 847 874 903 927 954 979 1005 1030 1056 1081 1107 1132 1159 1182 1211 1236 1262 1287 1314 1339 1365+25x2 1441 1471 1494+28x2 1579 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.05",node="master-1"}', values: '502+28x2 587 613 638+26x2 715 741 766 792 817 847 874 903 927 954 979 1005 1030 1056 1081 1107 1132 1159 1182 1211 1236 1262 1287 1314 1339 1365+25x2 1441 1471 1495+28x2 1580 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.25",node="master-1"}', values: '502+28x2 587 613 638+26x2 715 741 766 792 817 847 874 903 927 954 979 1005 1030 1056 1081 1107 1132 1159 1182 1211 1236 1262 1287 1314 1339 1365+25x2 1441 1471 1495+28x2 1580 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.5",node="master-1"}', values: '502+28x2 587 613 638+26x2 715 741 766 792 817 847 874 903 927 954 979 1005 1030 1056 1081 1107 1132 1159 1182 1211 1236 1262 1287 1314 1339 1365+25x2 1441 1471 1495 1525 1553 1582 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="1",node="master-1"}', values: '502+28x2 587 613 638+26x2 715 741 766 792 817 847 874 903 927 954 979 1005 1030 1056 1081 1107 1132 1159 1182 1211 1236 1262 1287 1314 1339 1365+25x2 1441 1471 1495 1526 1554 1583 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-1"}', values: '502+28x2 587 613 638+26x2 715 741 766 792 817 847 874 903 927 954 979 1005 1030 1056 1081 1107 1132 1159 1182 1211 1236 1262 1287 1314 1339 1365+25x2 1441 1471 1495 1526 1554 1583 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-2"}', values: '491 517 544 572+25x2 648 674 699 723 748 772 797+27x2 882 907 933 957 983 1007 1033+25x3 1132 1156 1185 1210 1236 1261 1287 1312 1338 1362 1389+25x2 1466+28x2 1551 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-2"}', values: '496 524 551 581+25x2 657 683 708 732 758+25x2 835 863 895 920 946 971 997 1022 1048+25x4 1172 1202 1227 1253 1278 1304 1329 1355 1379 1406+25x2 1483+28x2 1568 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-2"}', values: '498 526 553 584+25x2 660 686 711 735+26x2 812 839 867 899 924 950 975 1001 1026 1052 1077 1103+25x2 1177 1207 1232 1258 1283 1309 1334 1360 1384 1411+25x2 1489+28x2 1574 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.05",node="master-2"}', values: '498 526 553 584+25x2 660 686 711 735+26x2 812 839 867 899 924 950 975 1001 1026 1052 1077 1103+25x2 1177 1207 1232 1258 1283 1309 1334 1360 1384 1411 1436 1462+29x2 1548 1577 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.1",node="master-2"}', values: '498 526 553 584+25x2 660 686 711 735+26x2 812 839 867 899 924 950 975 1001 1026 1052 1077 1103+25x2 1177 1207 1232 1258 1283 1309 1334 1360 1384 1411 1436 1462 1491 1521 1549 1578 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.5",node="master-2"}', values: '498 526 553 584+25x2 660 686 711 735+26x2 812 839 867 899 924 950 975 1001 1026 1052 1077 1103+25x2 1177 1207 1232 1258 1283 1309 1334 1360 1384 1411 1436 1462 1491 1521 1549 1578 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="1",node="master-2"}', values: '498 526 553 584+25x2 660 686 711 735+26x2 812 839 867 899 924 950 975 1001 1026 1052 1077 1103+25x2 1177 1207 1232 1258 1283 1309 1334 1360 1384 1411 1436 1462 1491 1522 1550 1579 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-2"}', values: '498 526 553 584+25x2 660 686 711 735+26x2 812 839 867 899 924 950 975 1001 1026 1052 1077 1103+25x2 1177 1207 1232 1258 1283 1309 1334 1360 1384 1411 1436 1462 1491 1522 1550 1579 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-0"}', values: '100 105 112 118+0x2 124 126 126 129 131 134 135 135 137+1x2 142 143 147 148 150 154 156+1x3 159 164 166 166 168+1x2 170 171 171 190 206 214 217 223 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-0"}', values: '167 177 191 201+1x2 209+2x2 217 219+4x2 227 232 235 237 241 242 248+2x2 257+2x2 264 265 267 272 274 275+2x2 280 280 282 282 308 327 338 341 347 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-0"}', values: '251+16x2 300 303 304 310+2x2 320 322+4x2 330 336 339+4x2 349 355+2x2 365+2x2 373 376 378 384 386 387 389 392 393 393 395 395 424 446 457 461 467 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-0"}', values: '278 297 313 332 335 337 345 348 352 358 361 367 371 371 377 380+4x2 390 396+2x2 406 408 411 415+3x2 427 429 430 432 435 436 436 438 438 468 491 502 506 512 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-0"}', values: '291 311 329 349 353 356 364+4x2 379 383 391 395 395 401 404+4x2 414 420+2x2 430 432 435 440+3x2 452 454 455 457 460 461 461 463 463 493 516 527 531 537 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.25",node="master-0"}', values: '300 321 340 360 365 369 377 382 386 394 398 406 410 410 416 419+4x2 429 435+2x2 445 447 450 456 460 465 471 473 474 476 479 480 480 482 482 512 535 546 550 556 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.5",node="master-0"}', values: '300 321 340 360 365 369 377 382 386 394 398 406 410 410 416 419+4x2 429 435+2x2 445 447 450 456 460 465 471 473 474 476 479 480 480 482 482 512 535 547 551 557 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-0"}', values: '300 321 340 360 365 369 377 382 386 394 398 406 410 410 416 419+4x2 429 435+2x2 445 447 450 456 460 465 471 473 474 476 479 480 480 482 482 512 535 547 551 557 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-1"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-1"}', values: '1+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-1"}', values: '7+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-1"}', values: '9+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-1"}', values: '10+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.25",node="master-1"}', values: '11+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-1"}', values: '11+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-2"}', values: '26 27 29+1x2 34 37 38 42 44+3x2 56 58 59 61 62 64 69 72 81 87 92+3x2 99 99 106 147+28x2 238 270 289 302 317 352 395 418 439 503 549 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-2"}', values: '66 70 73 77+6x2 97 103 111 116 125 133 142 149 152+6x3 177 182 193 202 209 214 218 223 225 232 284 327 374 429 489 530 560 600 653 713 747 789 864 927 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-2"}', values: '110 117 123 131 141 150 160 167 177 183 195 203 213 222 229+10x2 257 266 274 286 296+8x2 318 326 332 339 397 444 502 565 641 694 734 785 856 924 975 1030 1106 1171 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-2"}', values: '119 129 135 143 153 162 172 180 190 196 208 216 226 235 243 254 264 272 281 289 301 311 319 328 335 344 355 362 420 467 527 596 672 727 768 822 895 967+57x2 1157 1222 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-2"}', values: '120 130 137 145 155 164 174 182 192 198 210 218 228 237 245 256 266 274 283 291 303 313 321 330 338 347 360 367 425 472 532 601 677 732 773 827 900 975 1041 1099 1175 1240 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.25",node="master-2"}', values: '121 131+8x2 157 166 176 184 194 201 213 221 231 240 248 259 269 277 286 294 306 316 324 333 341 350 363 370 428 475 535 604 680 735 776 830 903 978 1045 1104 1180 1245 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.5",node="master-2"}', values: '121 131+8x2 157 166 176 184 194 201 213 221 231 240 248 259 269 277 286 294 306 316 324 333 341 350 363 370 428 475 535 604 680 735 776 830 903 978 1045 1105 1181 1246 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="1",node="master-2"}', values: '121 131+8x2 157 166 176 184 194 201 213 221 231 240 248 259 269 277 286 294 306 316 324 333 341 350 363 370 428 475 535 604 680 735 776 830 903 978 1045 1111 1187 1252 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-2"}', values: '121 131+8x2 157 166 176 184 194 201 213 221 231 240 248 259 269 277 286 294 306 316 324 333 341 350 363 370 428 475 535 604 680 735 776 830 903 978 1045 1111 1187 1252 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-0"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="2.5",node="master-0"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="5",node="master-0"}', values: '1+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-0"}', values: '1+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-0"}', values: '1+0x29 2+0x11 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-1"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="2.5",node="master-1"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="5",node="master-1"}', values: '1+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-1"}', values: '1+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-1"}', values: '1+0x29 2+0x11 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.5",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="1",node="master-2"}', values: '1+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="2.5",node="master-2"}', values: '1+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="5",node="master-2"}', values: '2+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-2"}', values: '2+0x41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-2"}', values: '2+0x29 3+0x11 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-0"}', values: '-154+55x41 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-1"}', values: '-154+55x41 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-2"}', values: '-154+55x41 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x41 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x41 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-2"}', values: '0+0x41 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MembershipAsExpected"}', values: '1+0x30 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-client",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-metric-client",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="served"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="served"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="served"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="served"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="served"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="served"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="served"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="served"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="served"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="stored"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="false",job="metrics"}', values: '0.1+0x30 stale'}
+  - {series: 'openshift_etcd_operator_last_pass_timestamp_seconds{job="metrics"}', values: '-4 52 113 173 232+55x11 952+55x11 1672+55x2 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="leader"}', values: '1+0x30 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="b83f7752604dc923",job="metrics",member="master-2",role="voter"}', values: '1+0x30 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="voter"}', values: '1+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="leader"}', values: '1+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="learner"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="unstarted"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="voter"}', values: '2+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="leader"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="learner"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="unstarted"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="voter"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="leader"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="learner"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="unstarted"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="voter"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="current"}', values: '1+0x30 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="target"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="current"}', values: '1+0x30 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="target"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="current"}', values: '1+0x30 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="target"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",state="latest"}', values: '1+0x30 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="defragmentation"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="maintenance"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="replacement"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="rollout"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_replacements_total{job="metrics"}', values: '0+0x30 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="metrics-signer-ca"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="signer-ca"}', values: '1824.9975509 1824.9974391+0x29 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="apiservices.apiregistration.k8s.io"}', values: '26396+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="clusterrolebindings"}', values: '39342+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="clusterroles"}', values: '75144+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="configmaps"}', values: '65548+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '934638+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="etcds.operator.openshift.io"}', values: '48772+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="events"}', values: '130334+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="machines.machine.openshift.io"}', values: '45427+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="nodes"}', values: '89993+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="pods"}', values: '122960+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="apiservices.apiregistration.k8s.io"}', values: '26396+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterrolebindings"}', values: '39342+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterroles"}', values: '75144+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="configmaps"}', values: '65548+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '934638+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="etcds.operator.openshift.io"}', values: '48772+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="events"}', values: '130334+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="machines.machine.openshift.io"}', values: '45427+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="nodes"}', values: '89993+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="pods"}', values: '122960+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="apiservices.apiregistration.k8s.io"}', values: '26396+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="clusterrolebindings"}', values: '39342+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="clusterroles"}', values: '75144+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="configmaps"}', values: '65548+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '934638+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="etcds.operator.openshift.io"}', values: '48772+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="events"}', values: '130334+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="machines.machine.openshift.io"}', values: '45427+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="nodes"}', values: '89993+0x41 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="pods"}', values: '122960+0x41 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-0"}', values: '-120+55x41 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-1"}', values: '-120+55x41 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-2"}', values: '-120+55x41 stale'}
+  - {series: 'process_start_time_seconds{job="metrics"}', values: '-55+55x30 1852+55x10 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-0"}', values: '2176+0x27 2223+0x9 2246 2247+0x2 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-1"}', values: '2175+0x26 2176 2222+0x9 2245 2247+0x2 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-2"}', values: '2175+0x27 2199 2222+0x9 2247+0x2 stale'}
+  - {series: 'scrape_samples_scraped{job="metrics"}', values: '1808 1862+0x27 1864 1864 675 729+0x2 788+0x6 stale'}
+  - {series: 'up{job="etcd",node="master-0"}', values: '1+0x41 stale'}
+  - {series: 'up{job="etcd",node="master-1"}', values: '1+0x41 stale'}
+  - {series: 'up{job="etcd",node="master-2"}', values: '1+0x41 stale'}
+  - {series: 'up{job="metrics"}', values: '1+0x41 stale'}
+  promql_expr_test:
+  - expr: group by (alertname, node) (last_over_time(ALERTS{alertstate="firing",alertname!="etcdMemberCommunicationSlow"}[1d]))
+    eval_time: 41m0s
+    exp_samples:
+    - {labels: '{alertname="etcdDatabaseQuotaLowSpace",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdDatabaseQuotaLowSpace",node="master-1"}', value: 1}
+    - {labels: '{alertname="etcdDatabaseQuotaLowSpace",node="master-2"}', value: 1}
+    - {labels: '{alertname="etcdExcessiveDatabaseGrowth"}', value: 1}
+    - {labels: '{alertname="etcdHighNumberOfFailedGRPCRequests",node="master-2"}', value: 1}

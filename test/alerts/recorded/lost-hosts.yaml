@@ -1,0 +1,263 @@
+# hack/record-alerts.sh has recorded this in scenario lost-hosts. People write the interval, and the expected samples at the end.
+rule_files: [../rules.yaml]
+evaluation_interval: 1m0s
+tests:
+- interval: 1m0s
+  input_series:
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '8+0x2 stale _x25 8 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '8+0x2 stale _x25 8 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '8+0x11 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '8+0x11 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '8+0x29 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '8+0x29 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '0+0x2 stale _x25 0 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '0+0x2 stale _x25 0 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '0+0x11 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '0+0x11 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '0+0x29 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '0+0x29 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-0"}', values: '32768+0x2 stale _x25 32768 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-1"}', values: '32768+0x11 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-2"}', values: '32768+0x29 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-0"}', values: '16384+0x2 stale _x25 16384 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-1"}', values: '16384+0x11 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-2"}', values: '24576+0x29 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '1+0x2 stale _x25 1 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '1+0x2 stale _x25 1 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '1+0x2 stale _x25 1 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="4fe026207995a320",job="etcd",node="master-2"}', values: '1+0x29 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="b83f7752604dc923",job="etcd",node="master-2"}', values: '1+0x29 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="c35b71d297498dc2",job="etcd",node="master-2"}', values: '1+0x29 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="4fe026207995a320",job="etcd",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="b83f7752604dc923",job="etcd",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="c35b71d297498dc2",job="etcd",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-1"}', values: '4+0x11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-1"}', values: '4+0x11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-1"}', values: '4+0x3 6+0x5 8 9 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-1"}', values: '6+0x3 8+0x5 10 11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-1"}', values: '8+0x3 10+0x5 12 13 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-1"}', values: '10+0x3 12+0x5 14 15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-2"}', values: '4+0x29 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-2"}', values: '4+0x29 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-2"}', values: '4+0x3 6+0x5 8+1x5 15+1x5 22+1x5 29 30 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-2"}', values: '6+0x3 8+0x5 10+1x5 17+1x5 24+1x5 31 32 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-2"}', values: '8+0x3 10+0x5 12+1x5 19+1x5 26+1x5 33 34 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-2"}', values: '10+0x3 12+0x5 14+1x5 21+1x5 28+1x5 35 36 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-0"}', values: '4+0x2 stale _x25 4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-0"}', values: '4+0x2 stale _x25 4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-0"}', values: '4+0x2 stale _x25 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-0"}', values: '6+0x2 stale _x25 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-0"}', values: '8+0x2 stale _x25 10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-0"}', values: '10+0x2 stale _x25 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-1"}', values: '4+0x11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-1"}', values: '4+0x11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-1"}', values: '4+0x9 6 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-1"}', values: '4+0x9 6 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-1"}', values: '4+0x3 6+0x5 8 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-1"}', values: '6+0x3 8+0x5 10 10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-1"}', values: '8+0x3 10+0x5 12 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-1"}', values: '10+0x3 12+0x5 14 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-0"}', values: '4+0x2 stale _x25 4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-0"}', values: '4+0x2 stale _x25 4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-0"}', values: '4+0x2 stale _x25 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-0"}', values: '6+0x2 stale _x25 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-0"}', values: '8+0x2 stale _x25 10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-0"}', values: '10+0x2 stale _x25 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-2"}', values: '4+0x29 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-2"}', values: '4+0x29 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.2048",node="master-2"}', values: '4+0x9 6+0x5 8+1x5 15+1x5 22 23 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-2"}', values: '4+0x9 6+0x5 8+1x5 15+1x5 22 23 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-2"}', values: '4+0x3 6+0x5 8+0x5 10+1x5 17+1x5 24 25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-2"}', values: '6+0x3 8+0x5 10+0x5 12+1x5 19+1x5 26 27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 14+1x5 21+1x5 28 29 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-2"}', values: '10+0x3 12+0x5 14+0x5 16+1x5 23+1x5 30 31 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-0"}', values: '1+0x2 stale _x25 1 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-2"}', values: '1+0x11 0+0x17 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="4fe026207995a320"}', values: '1+0x2 stale _x25 1 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-1",server_id="c35b71d297498dc2"}', values: '1+0x11 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-2",server_id="b83f7752604dc923"}', values: '1+0x29 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-0"}', values: '1+0x2 stale _x25 1 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-2"}', values: '1+0x29 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-0"}', values: '0+0x2 stale _x25 0 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-1"}', values: '0+0x11 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-2"}', values: '0+0x29 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-0"}', values: '8589934592+0x2 stale _x25 8589934592 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-1"}', values: '8589934592+0x11 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-2"}', values: '8589934592+0x29 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="MemberList",job="etcd",node="master-2"}', values: '0+0x18 1+0x5 2 2 3+0x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Range",job="etcd",node="master-0"}', values: '0+0x2 stale _x25 0 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Range",job="etcd",node="master-2"}', values: '0+0x11 1+0x2 3 5 6 8 12 14 18+2x2 22+3x2 29 32 34 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-0"}', values: '0+0x2 stale _x25 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="MemberList",job="etcd",node="master-2"}', values: '0+0x12 1 2 2+1x3 5 6 6+1x3 9+0x2 10 11 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="Range",job="etcd",node="master-2"}', values: '0+0x11 2+8x2 25 31+7x2 49 55 59 66 72 80 86 91 98 103 110 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-0"}', values: '29+0x2 stale _x25 29 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-2"}', values: '1+0x3 2 2 3+2x2 7 7 8+0x18 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-0"}', values: '245 271 296 stale _x25 307 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-1"}', values: '160 181 201 215 225 237 246 259 269 280 289 301 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-2"}', values: '153 174 194 210 218 228 236 245 255 264 272 282+8x3 315+8x2 340+8x3 373+8x3 406+8x2 431 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-0"}', values: '237+25x2 stale _x25 298 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-1"}', values: '240+25x2 304 314 325 334 346 357 367 376 387 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-2"}', values: '234+25x2 302+10x3 343 356+9x2 385 390+0x17 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-0"}', values: '1+0x2 stale _x25 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-2"}', values: '1+0x29 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-0"}', values: '245 271 296 stale _x25 307 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-1"}', values: '249 275 300 315 325 337 346 359 371 381 390 402 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-2"}', values: '243 269 294 313 323 334 344 356 369 379 388 400+9x2 426 436 444+9x3 479+9x3 514+9x3 549 559 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="MemberList",job="etcd",node="master-0"}', values: '0+0x2 stale _x25 0 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="MemberList",job="etcd",node="master-2"}', values: '0+0x12 2+1x3 7 7+1x2 11 11 13 13+1x3 16 19 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Watch",job="etcd",node="master-2"}', values: '0+0x12 1+0x16 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-0"}', values: '7+0x2 stale _x25 7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-0"}', values: '16+0x2 stale _x25 16 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-0"}', values: '29+0x2 stale _x25 29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-0"}', values: '29+0x2 stale _x25 29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-1"}', values: '0+0x11 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-2"}', values: '0+0x5 1+2x2 5 5 6+0x18 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-2"}', values: '0+0x3 1 1 2+2x2 6 6 7+0x18 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-2"}', values: '1+0x3 2 2 3+2x2 7 7 8+0x18 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-2"}', values: '1+0x3 2 2 3+2x2 7 7 8+0x18 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-0"}', values: '232 256 281 stale _x25 293 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-0"}', values: '245 271 296 stale _x25 308 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-0"}', values: '245 271 296 stale _x25 308 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-1"}', values: '157 178 198 212 222 233+9x2 261 272 281 293 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-1"}', values: '157 178 198 212 222 233 242 253 263 274 283 295 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-1"}', values: '157 178 198 212 222 234 243 256 266 277 286 298 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-1"}', values: '157 178 198 212 222 234 243 256 266 277 286 298 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-1"}', values: '160 181 201 215 225 237 246 259 269 280 289 301 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-1"}', values: '160 181 201 215 225 237 246 259 269 280 289 301 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-2"}', values: '147 168 188 204 212 221 229 238 248 257 265 275 283 293 302 312 321 331+9x3 368 377 387 395 404 414 423 431 443 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-2"}', values: '152 173 193 209 217 226 234 243 253 262 270 280 288 298 307 317 326 336+9x3 373 382 392 400 409 419 428 436 448 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-2"}', values: '153 174 194 210 218 228 236 245 255 264 272 282 290 300 309 319 328 338+9x3 375 384 394 402 411 421 430 438 450 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="1",node="master-2"}', values: '153 174 194 210 218 228 236 245 255 264 272 282 290 300 309 319 328 338+9x3 375 384 394 402 411 421 430 438 450 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="2.5",node="master-2"}', values: '153 174 194 210 218 228 236 245 255 264 272 282 290 301+10x3 342+10x5 403 412+10x3 451 464 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-2"}', values: '153 174 194 210 218 228 236 245 255 264 272 282 290 301+10x3 342+10x5 403 412+10x3 451 464 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-0"}', values: '139 159 176 stale _x25 185 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-0"}', values: '215 240 263 stale _x25 274 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-0"}', values: '237+25x2 stale _x25 298 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-0"}', values: '237+25x2 stale _x25 298 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-1"}', values: '155 175 196 209 219 227 233 244 251 257 266 276 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-1"}', values: '210 232 255 269 279+9x2 309+10x2 338 349 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-1"}', values: '238+25x2 302 312 323 332 344 355 365 374 385 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-1"}', values: '240+25x2 304 314 325 334 346 357 367 376 387 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-1"}', values: '240+25x2 304 314 325 334 346 357 367 376 387 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-2"}', values: '209+25x2 276 286+9x3 324+9x2 353 357+0x17 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-2"}', values: '225+25x2 293+10x3 334 347+9x2 376 381+0x17 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-2"}', values: '234+25x2 302+10x3 343 356+9x2 385 390+0x17 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-2"}', values: '234+25x2 302+10x3 343 356+9x2 385 390+0x17 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-2"}', values: '234+25x2 302+10x3 343 356+9x2 385 390+0x2 391+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="1",node="master-2"}', values: '234+25x2 302+10x3 343 356+9x2 385+8x3 418+8x2 443+8x3 476+8x2 501+8x3 534 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-2"}', values: '234+25x2 302+10x3 343 356+9x2 385+8x3 418+8x2 443+8x3 476+8x2 501+8x3 534 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-0"}', values: '1+0x2 stale _x25 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-0"}', values: '1+0x2 stale _x25 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-1"}', values: '1+0x11 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-2"}', values: '0+0x29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.01",node="master-2"}', values: '0+0x29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.025",node="master-2"}', values: '1+0x29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-2"}', values: '1+0x29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-0"}', values: '245 271 296 stale _x25 309 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-0"}', values: '245 271 296 stale _x25 309 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-1"}', values: '249 275 300 315 325 337 346 359 371 381 390 402 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-1"}', values: '249 275 300 315 325 337 346 359 371 381 390 402 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-2"}', values: '243 269 294 313 323 334 344 356 369 379 388 400+9x2 426 436 444+9x3 479+9x3 514 524 532 541 549 559 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-2"}', values: '243 269 294 313 323 334 344 356 369 379 388 400+9x2 426 436 444+9x3 479+9x3 514 524 532 541 549 559 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-0"}', values: '0+0x2 stale _x25 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-0"}', values: '0+0x2 stale _x25 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-0"}', values: '0+0x2 stale _x25 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-2"}', values: '0+0x29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-2"}', values: '0+0x29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-2"}', values: '0+0x12 1+0x16 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x2 stale _x25 0 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x11 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-2"}', values: '0+0x29 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x2 stale _x25 0 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x11 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-2"}', values: '0+0x29 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MachineNotDeleting"}', values: '_x4 1+0x8 stale _x15 1 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MemberListUnknown"}', values: '_x13 1+0x15 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MembershipAsExpected"}', values: '1+0x3 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-client",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-metric-client",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="served"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="served"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="served"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="served"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="served"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="served"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="served"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="served"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="served"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="stored"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="false",job="metrics"}', values: '0.1+0x29 stale'}
+  - {series: 'openshift_etcd_operator_last_pass_timestamp_seconds{job="metrics"}', values: '-10+55x3 235 290+61x3 528 583 653 708 772 833 888 951 1012+55x2 1192+55x2 1372+55x2 1552+55x2 1738 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="leader"}', values: '_x29 1 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="voter"}', values: '1+0x3 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="b83f7752604dc923",job="metrics",member="master-2",role="leader"}', values: '1+0x12 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="b83f7752604dc923",job="metrics",member="master-2",role="voter"}', values: '_x29 1 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="voter"}', values: '1+0x12 stale'}
+  - {series: 'openshift_etcd_operator_member{health="unhealthy",id="4fe026207995a320",job="metrics",member="master-0",role="voter"}', values: '_x4 1+0x8 stale'}
+  - {series: 'openshift_etcd_operator_member{health="unhealthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="voter"}', values: '_x29 1 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="leader"}', values: '1+0x12 stale _x15 1 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="learner"}', values: '0+0x12 stale _x15 0 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="unstarted"}', values: '0+0x12 stale _x15 0 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="voter"}', values: '2+0x3 1+0x8 stale _x15 1 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="leader"}', values: '0+0x12 stale _x15 0 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="learner"}', values: '0+0x12 stale _x15 0 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="unstarted"}', values: '0+0x12 stale _x15 0 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="voter"}', values: '0+0x3 1+0x8 stale _x15 1 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="leader"}', values: '0+0x12 stale _x15 0 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="learner"}', values: '0+0x12 stale _x15 0 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="unstarted"}', values: '0+0x12 stale _x15 0 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="voter"}', values: '0+0x12 stale _x15 0 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="current"}', values: '1+0x29 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="target"}', values: '0+0x29 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="current"}', values: '1+0x29 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="target"}', values: '0+0x29 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="current"}', values: '1+0x29 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="target"}', values: '0+0x29 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",state="latest"}', values: '1+0x29 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="defragmentation"}', values: '0+0x29 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="maintenance"}', values: '0+0x29 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="replacement"}', values: '0+0x29 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="rollout"}', values: '0+0x29 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="guard",action="Drain",job="metrics",rule="R10.1"}', values: '_x13 1+0x15 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="guard",action="Drain",job="metrics",rule="R7.2"}', values: '_x4 2+0x2 3+0x5 stale _x15 3 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="membership",action="RemoveMember",job="metrics",rule="R6.1"}', values: '_x4 1+0x8 stale _x15 1 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="revision",action="Create",job="metrics",rule="R10.1"}', values: '_x13 1+0x15 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="revision",action="Create",job="metrics",rule="R8.1"}', values: '_x4 1+0x8 stale _x15 1 stale'}
+  - {series: 'openshift_etcd_operator_replacements_total{job="metrics"}', values: '0+0x29 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="metrics-signer-ca"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="signer-ca"}', values: '1824.9990249+0x29 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-0"}', values: '-91+55x2 stale _x25 1504 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-1"}', values: '-91+55x11 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-2"}', values: '-91+55x29 stale'}
+  - {series: 'process_start_time_seconds{job="metrics"}', values: '-40+55x29 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-0"}', values: '2096+0x2 0+0x25 2096 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-1"}', values: '2096+0x11 0+0x17 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-2"}', values: '2096+0x29 stale'}
+  - {series: 'scrape_samples_scraped{job="metrics"}', values: '1859+0x3 1862+0x8 1846+0x15 1862 stale'}
+  - {series: 'up{job="etcd",node="master-0"}', values: '1+0x2 0+0x25 1 stale'}
+  - {series: 'up{job="etcd",node="master-1"}', values: '1+0x11 0+0x17 stale'}
+  - {series: 'up{job="etcd",node="master-2"}', values: '1+0x29 stale'}
+  - {series: 'up{job="metrics"}', values: '1+0x29 stale'}
+  promql_expr_test:
+  - expr: group by (alertname, node) (last_over_time(ALERTS{alertstate="firing",alertname!="etcdMemberCommunicationSlow"}[1d]))
+    eval_time: 29m0s
+    exp_samples:
+    - {labels: '{alertname="etcdMembersDown",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdNoLeader",node="master-2"}', value: 1}
+    - {labels: '{alertname="etcdInsufficientMembers"}', value: 1}
+    - {labels: '{alertname="etcdHighNumberOfFailedGRPCRequests",node="master-2"}', value: 1}
