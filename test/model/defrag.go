@@ -3,9 +3,9 @@ package model
 import (
 	"slices"
 
-	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/defrag"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 // databaseState is that of a voter's database.
@@ -20,13 +20,14 @@ const (
 	defragmenting
 )
 
-// decideDefrag asks all cores a second time, since package decide knows what a defragmentation waits for. Most worlds have
-// nothing to defragment, and are spared that.
-func decideDefrag(s facts.Snapshot) defrag.Decision {
+// decideDefrag asks the core only where there is something to defragment: most worlds have nothing, and millions of states.
+func decideDefrag(s facts.Snapshot, busy reason.Finding) defrag.Decision {
 	if s.Defragmenting == 0 && !slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Fragmented.Holds() }) {
 		return defrag.Decision{}
 	}
-	return decide.About(s).Defrag
+	// Only this copy escapes to the heap.
+	judged := s
+	return defrag.DecideView(facts.NewView(&judged), busy)
 }
 
 // defragment is the controller. It may give the lock back while the member is still away: its request times out, or it crashes.

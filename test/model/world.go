@@ -1,11 +1,14 @@
 package model
 
 import (
+	"cmp"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/defrag"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 )
 
@@ -40,7 +43,7 @@ type cores struct {
 	hook       func(facts.Snapshot) hook.Decision
 	guard      func(facts.Snapshot) guard.Decision
 	rollout    func(facts.Snapshot) rollout.Decision
-	defrag     func(facts.Snapshot) defrag.Decision
+	defrag     func(facts.Snapshot, reason.Finding) defrag.Decision
 	// guardsFirst: the guard's controller touches guards before it raises the budget.
 	guardsFirst bool
 }
@@ -58,15 +61,15 @@ type decisions struct {
 	defrag     defrag.Decision
 }
 
-// decide asks the cores as the operator does: rollout and defragmentation first, since the node that they want is a fact
-// for the guard.
+// decide asks the cores as the operator does: the guard after rollout and defragmentation, since the node that they want is a
+// fact for it.
 func (c *cores) decide(snap *facts.Snapshot) decisions {
 	var d decisions
 	d.rollout = c.rollout(*snap)
-	d.defrag = c.defrag(*snap)
+	d.membership = c.membership(*snap)
+	d.defrag = c.defrag(*snap, cmp.Or(d.rollout.Busy(), d.membership.Busy()))
 	snap.PlannedInstall, snap.PlannedDefragmentation = d.rollout.Hold, d.defrag.Hold
 	d.guard = c.guard(*snap)
-	d.membership = c.membership(*snap)
 	d.hook = c.hook(*snap)
 	return d
 }

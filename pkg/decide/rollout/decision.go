@@ -64,3 +64,12 @@ type NodePermission struct {
 	Answer Answer
 	reason.Finding
 }
+
+// Busy says what takes a member away or is about to; the zero Finding for nothing. A defragmentation waits for it (rule R18.2).
+// Voters are also left alone while they are compared, if they differ, and while revisions are unknown.
+func (d *Decision) Busy() reason.Finding {
+	if d.Hold != "" || d.Rule() == reason.R15_7 || d.Stable == facts.Unknown {
+		return d.Finding
+	}
+	return reason.Finding{}
+}

@@ -70,7 +70,7 @@ func progress(p *pass.Pass, wait reason.Finding) []pass.Line {
 		// A member that should go and has no Machine is under way by itself. Where no Machine has a member, a host that
 		// reboots is nothing under way.
 		lost := r.Action == membership.RemoveMember && r.Machine == "" && p.Snapshot.MachineAPI.Holds()
-		if lost || r.Reason == reason.WaitingToMendMember || r.Action != membership.RemoveMember && !decide.Rests(r.Reason) {
+		if lost || r.Reason == reason.WaitingToMendMember || r.Action != membership.RemoveMember && !membership.Rests(r.Reason) {
 			lines = append(lines, say(p, r.Finding))
 		}
 	}

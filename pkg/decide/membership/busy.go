@@ -1,0 +1,28 @@
+package membership
+
+import (
+	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+)
+
+// Rests reports whether nothing is under way behind a Reason for not adding or promoting: a spare learner may stay one for
+// ever, and a node that is about to go gets no member.
+func Rests(r reason.Reason) bool {
+	return r == reason.EnoughVoters || r == reason.MachineDeleting || r == reason.NodeDeleting
+}
+
+// Busy says what changes the members or is about to; the zero Finding for nothing. A defragmentation waits for it (rule R18.2),
+// and also while nothing could be judged (invariant I4).
+func (d *Decision) Busy() reason.Finding {
+	judged := len(d.Refused) > 0 || d.Reason == reason.MembershipAsExpected || d.Reason == reason.WaitingForNode
+	if d.Action != Wait || !judged {
+		return d.Finding
+	}
+	// A node that gets no member takes none away.
+	i := slices.IndexFunc(d.Refused, func(r Refusal) bool { return r.Action != AddLearner && !Rests(r.Reason) })
+	if i < 0 {
+		return reason.Finding{}
+	}
+	return d.Refused[i].Finding
+}
