@@ -3,7 +3,7 @@ about: Half of etcd's database is free space; each member is defragmented, the l
 control-planes: 3
 load: {clients: 6, writes: 240}
 max-write-gap: 5s
-deadline: 5m
+deadline: 20m
 always:
 - name: the operator is never Degraded
   that: operator("Degraded").status != "True"
@@ -22,34 +22,36 @@ steps:
     - bash
     - -c
     - |
-      for i in {1..5}; do
+      for i in {1..50}; do
         lease=$$(etcdctl lease grant 15 | cut -d' ' -f2)
         { etcdctl put "holder/$$i" x --lease="$$lease" && etcdctl lease keep-alive "$$lease"; } >/dev/null 2>&1 &
       done
       sleep 5
-      test "$$(etcdctl get holder/ --prefix --keys-only | grep -c .)" = 5
-# 130 MB, of which 75 are deleted. Nobody reads what was before.
+      test "$$(etcdctl get holder/ --prefix --keys-only | grep -c .)" = 50
+    within: 1m
+# 130 MB, or DATABASE_MB of the environment; a good half is deleted. Nobody reads what was before.
 - run:
     command:
     - bash
     - -c
     - |
       value=$$(mktemp) && head -c 750000 /dev/urandom | base64 -w0 >"$$value" || exit 1
-      for i in {1..130}; do etcdctl put "filling/$$((1000 + i))" <"$$value" >/dev/null || exit 1; done
+      size=$${DATABASE_MB:-130}
+      for i in $$(seq "$$size"); do etcdctl put "filling/$$((1000 + i))" <"$$value" >/dev/null || exit 1; done
       rm "$$value"
-      etcdctl del filling/1001 filling/1076
+      etcdctl del filling/1001 "filling/$$((1001 + size * 58 / 100))"
       revision=$$(etcdctl get none -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)
       sleep 5
       etcdctl compact "$$revision"
-    within: 2m
+    within: 15m
 - run:
     command:
     - bash
     - -c
-    - etcdctl endpoint status --cluster -w fields | awk '/"DBSize" /{n++; if ($$3 > 95e6) exit 1} END {exit n != 3}'
-    within: 2m
+    - etcdctl endpoint status --cluster -w fields | awk -v size="$${DATABASE_MB:-130}" '/"DBSize" /{n++; if ($$3 > size * 73e4) exit 1} END {exit n != 3}'
+    within: 3m
 - run:
-    command: [bash, -c, 'test "$$(etcdctl get holder/ --prefix --keys-only | grep -c .)" = 5']
+    command: [bash, -c, 'test "$$(etcdctl get holder/ --prefix --keys-only | grep -c .)" = 50']
     within: 5s
 - expect:
     event: {reason: DefragControllerDefragmentSuccess}
