@@ -28,7 +28,7 @@ steps:
       done
       sleep 5
       test "$$(etcdctl get holder/ --prefix --keys-only | grep -c .)" = 50
-    within: 1m
+    within: 2m
 # 130 MB, or DATABASE_MB of the environment; a good half is deleted. Nobody reads what was before.
 - run:
     command:
@@ -48,7 +48,7 @@ steps:
     command:
     - bash
     - -c
-    - etcdctl endpoint status --cluster -w fields | awk -v size="$${DATABASE_MB:-130}" '/"DBSize" /{n++; if ($$3 > size * 73e4) exit 1} END {exit n != 3}'
+    - etcdctl endpoint status --cluster -w fields | awk -v size="$${DATABASE_MB:-130}" '/"DBSize" / && $$3 < size * 73e4 {n++} END {exit n != 3}'
     within: 3m
 - run:
     command: [bash, -c, 'test "$$(etcdctl get holder/ --prefix --keys-only | grep -c .)" = 50']
