@@ -98,6 +98,7 @@ steps:
     - -ec
     - |
       test $$(wc -l <made) -ge 12
+      if grep "etcd runs, but does not answer.*refused" during.log; then exit 1; fi
       while read -r host folder; do
         root=hosts/$$host/root
         revision=static-pod-resources/$$(grep -o 'etcd-pod-[0-9]*' $$root$$folder/backup_*.json)

@@ -396,7 +396,7 @@ var Entries = []Entry{
 		Message: "{subject} is removed: the installation is complete, and the voters on the nodes suffice",
 		Unblock: "nothing"},
 	{Reason: RemovingMemberWithoutData, Rule: R17_4, Group: "Membership: what is done",
-		Message: "{subject} is removed so that it can join again: its host has lost its data, or cannot read them, and moves what is left to /var/lib/etcd/member-removed-archive-TIME",
+		Message: "{subject} is removed so that it can join again: its host has lost its data, or cannot read them, and moves what is left to /var/lib/etcd/member-removed-archive-TIME if there is room",
 		Unblock: "nothing"},
 	{Reason: MemberOutOfSpace, Rule: R10_1, Group: "Membership: what is done",
 		Message: "{subject} has alarm NOSPACE: it accepts no writes",

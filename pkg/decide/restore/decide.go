@@ -82,7 +82,8 @@ func Decide(s Situation) Decision {
 	var why []reason.Finding
 	for _, h := range s.Others {
 		switch {
-		case h.Runs.Holds():
+		// A host that reports its record is not switched off, and may have later data. Once disabled, it says whether it has.
+		case h.Runs.Holds(), s.Own && h.Recorded > 0 && !h.Runs.Fails():
 			why = append(why, reason.Finding{Reason: reason.RestoreWaitsForHost, Subject: h.Name})
 		case !h.Runs.Fails() && !h.Lost:
 			why = append(why, reason.Finding{Reason: reason.RestoreWaitsForSilent, Subject: h.Name})
@@ -98,10 +99,9 @@ func Decide(s Situation) Decision {
 func Newest(s Situation) (revision int64, silent []string) {
 	revision = max(s.Revision, s.Recorded)
 	for _, h := range s.Others {
-		told := max(h.Revision, h.Recorded)
-		revision = max(revision, told)
-		// With quorum this host has all that was acknowledged.
-		if told == 0 && !s.Quorum.Holds() {
+		revision = max(revision, h.Revision, h.Recorded)
+		// A record lags behind the data. With quorum this host has all that was acknowledged.
+		if h.Revision == 0 && !s.Quorum.Holds() {
 			silent = append(silent, h.Name)
 		}
 	}

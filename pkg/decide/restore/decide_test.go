@@ -28,20 +28,22 @@ func TestWhatHappensNext(t *testing.T) {
 		own    bool
 	}{
 		"the only host": {facts.Unknown, nil, 1, "Restore [RestorePossible ]", false},
-		"the last voter of a cluster with quorum":                 {facts.True, nil, 1, "Restore [RestorePossible ]", false},
-		"with quorum, who does not answer is removed first":       {facts.True, []Host{host(1, on), host(2, silent)}, 1, "Remove 2 [RestoreRemovesMember master-2]", false},
-		"with quorum, nobody has to name who does not answer":     {facts.True, []Host{host(1, on)}, 1, "Remove 1 [RestoreRemovesMember master-1]", false},
-		"without quorum, another host runs":                       {facts.False, []Host{host(1, on), lost(host(2, silent))}, 1, "Refuse [RestoreWaitsForHost master-1]", false},
-		"a host that runs is not lost":                            {facts.False, []Host{lost(host(1, on))}, 1, "Refuse [RestoreWaitsForHost master-1]", false},
-		"a refusal names all hosts":                               {facts.Unknown, []Host{host(1, on), host(2, silent)}, 1, "Refuse [RestoreWaitsForHost master-1 RestoreWaitsForSilent master-2]", false},
-		"one is disabled, and the other one is named as lost":     {facts.Unknown, []Host{host(1, off), lost(host(2, silent))}, 1, "Restore [RestorePossible ]", false},
-		"the disk is full, and nothing is taken from the cluster": {facts.True, []Host{host(1, on)}, 0, "Refuse [RestoreWaitsForRoom ]", false},
-		"own data, while the cluster has quorum":                  {facts.True, []Host{host(1, on)}, 1, "Refuse [QuorumNotLost ]", true},
-		"own data, and another host has later ones":               {facts.False, []Host{later(host(1, on))}, 1, "Refuse [LaterDataElsewhere master-1]", true},
-		"T7 of two hosts with later data the best is named":       {facts.False, []Host{later(host(1, on)), {Name: "best", Revision: 12}}, 1, "Refuse [LaterDataElsewhere best]", true},
-		"own data, and another host has the same":                 {facts.False, []Host{{Runs: off, Revision: 10}}, 1, "Restore [RestorePossible ]", true},
-		"own data of the only host":                               {facts.False, nil, 1, "Restore [RestorePossible ]", true},
-		"a backup, and another host has later data":               {facts.False, []Host{later(lost(host(1, silent)))}, 1, "Restore [RestorePossible ]", false},
+		"the last voter of a cluster with quorum":                     {facts.True, nil, 1, "Restore [RestorePossible ]", false},
+		"with quorum, who does not answer is removed first":           {facts.True, []Host{host(1, on), host(2, silent)}, 1, "Remove 2 [RestoreRemovesMember master-2]", false},
+		"with quorum, nobody has to name who does not answer":         {facts.True, []Host{host(1, on)}, 1, "Remove 1 [RestoreRemovesMember master-1]", false},
+		"without quorum, another host runs":                           {facts.False, []Host{host(1, on), lost(host(2, silent))}, 1, "Refuse [RestoreWaitsForHost master-1]", false},
+		"a host that runs is not lost":                                {facts.False, []Host{lost(host(1, on))}, 1, "Refuse [RestoreWaitsForHost master-1]", false},
+		"a refusal names all hosts":                                   {facts.Unknown, []Host{host(1, on), host(2, silent)}, 1, "Refuse [RestoreWaitsForHost master-1 RestoreWaitsForSilent master-2]", false},
+		"one is disabled, and the other one is named as lost":         {facts.Unknown, []Host{host(1, off), lost(host(2, silent))}, 1, "Restore [RestorePossible ]", false},
+		"the disk is full, and nothing is taken from the cluster":     {facts.True, []Host{host(1, on)}, 0, "Refuse [RestoreWaitsForRoom ]", false},
+		"own data, while the cluster has quorum":                      {facts.True, []Host{host(1, on)}, 1, "Refuse [QuorumNotLost ]", true},
+		"own data, and another host has later ones":                   {facts.False, []Host{later(host(1, on))}, 1, "Refuse [LaterDataElsewhere master-1]", true},
+		"T7 of two hosts with later data the best is named":           {facts.False, []Host{later(host(1, on)), {Name: "best", Revision: 12}}, 1, "Refuse [LaterDataElsewhere best]", true},
+		"own data, and another host has the same":                     {facts.False, []Host{{Runs: off, Revision: 10}}, 1, "Restore [RestorePossible ]", true},
+		"own data, and a host that is called lost reports its record": {facts.False, []Host{{Name: "b", Lost: true, Recorded: 9}}, 1, "Refuse [RestoreWaitsForHost b]", true},
+		"own data, and a disabled host reports its record":            {facts.False, []Host{{Runs: off, Recorded: 9}}, 1, "Restore [RestorePossible ]", true},
+		"own data of the only host":                                   {facts.False, nil, 1, "Restore [RestorePossible ]", true},
+		"a backup, and another host has later data":                   {facts.False, []Host{later(lost(host(1, silent)))}, 1, "Restore [RestorePossible ]", false},
 	} {
 		d := Decide(Situation{Quorum: test.quorum, Others: test.others, Free: test.free, Need: 1, Own: test.own, Revision: 10})
 		var why []string
@@ -69,7 +71,7 @@ func TestTheNewestRevisionThatAnyHostRemembers(t *testing.T) {
 	for want, s := range map[string]Situation{
 		"2 []":  {Revision: 2, Recorded: 1, Quorum: facts.True, Others: []Host{{Name: "a"}}},
 		"3 [a]": {Revision: 2, Recorded: 3, Others: []Host{{Name: "a"}, {Name: "b", Revision: 1}}},
-		"4 []":  {Revision: 2, Others: []Host{{Name: "a", Revision: 4}, {Name: "b", Recorded: 3}}},
+		"4 [b]": {Revision: 2, Others: []Host{{Name: "a", Revision: 4}, {Name: "b", Recorded: 3}}},
 		"5 []":  {Revision: 2, Others: []Host{{Name: "a", Revision: 4, Recorded: 5}}},
 	} {
 		if got := fmt.Sprint(Newest(s)); got != want {

@@ -43,7 +43,8 @@ func (r *restoring) situation(ctx context.Context) (s decide.Situation, list *et
 	s.Recorded = r.last.MaxRevision
 	if _, status, err := r.client.Status(ctx, r.Endpoint); err == nil {
 		s.Revision = status.Revision
-	} else {
+	} else if r.own || r.DryRun || s.Recorded == 0 {
+		// Not otherwise: the cluster is down meanwhile, and the data may be damaged.
 		s.Revision = r.stored()
 	}
 	if list == nil {
@@ -178,6 +179,9 @@ func (r *restoring) ask(ctx context.Context) error {
 		return refusal(d.Why)
 	}
 	r.newest, r.silent = decide.Newest(s)
+	if s.Revision == 0 {
+		r.silent = append(r.silent, r.Node)
+	}
 	for _, h := range s.Others {
 		if s.Quorum.Holds() {
 			fmt.Fprintf(r.Out, "The old cluster still serves. The member on %s will be removed from it.\n", h.Name)

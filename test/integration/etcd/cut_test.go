@@ -15,6 +15,13 @@ import (
 	memberstart "github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
+func skipUnlessAsked(t *testing.T) {
+	t.Helper()
+	if os.Getenv("POWER_CUTS") == "" {
+		t.Skip("it takes minutes, and needs root: make test-power-cuts")
+	}
+}
+
 // keysOfBackups returns how many keys each backup has that a person would find in a folder. Each must be whole.
 func keysOfBackups(t *testing.T, folder string) (keys []int) {
 	t.Helper()
@@ -38,6 +45,7 @@ func keysOfBackups(t *testing.T, folder string) (keys []int) {
 
 // I14
 func TestABackupIsCutBeforeEachChange(t *testing.T) {
+	skipUnlessAsked(t)
 	for name, flag := range map[string]string{"beside the old one": "--keep=0", "in place of the old one": "--keep=1"} {
 		t.Run(name, func(t *testing.T) {
 			const before, after = 10, 20
@@ -71,9 +79,7 @@ func TestABackupIsCutBeforeEachChange(t *testing.T) {
 
 // T4: first the command with etcdutl and its own etcd, then the start that takes the restored data.
 func TestARestoreIsCutBeforeEachChange(t *testing.T) {
-	if os.Getenv("POWER_CUTS") == "" {
-		t.Skip("it takes minutes: make test-power-cuts")
-	}
+	skipUnlessAsked(t)
 	const restored, present = 10, 20
 	c := startAsPods(t, 1)
 	h := c.hosts[0]

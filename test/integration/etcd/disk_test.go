@@ -147,6 +147,9 @@ func giveDisk(t *testing.T, folder string) disk {
 		{"mount", "-o", "loop,noatime,noauto_da_alloc,commit=600", d.image, folder},
 	} {
 		if output, err := run(t, command); err != nil {
+			if os.Getenv("POWER_CUTS") != "" && os.Geteuid() == 0 {
+				t.Fatalf("make a disk: %v: %s", err, output)
+			}
 			t.Skipf("no disk can be made: %v: %s", err, output)
 		}
 	}
