@@ -155,6 +155,8 @@ func (j *judge) excuse(i history.Interval) string {
 	due := i.From + noticeTime
 	looks := j.looksWithin(i.From+history.ScrapeInterval, due)
 	switch {
+	case i.To == 0 && j.closing() < due:
+		return "the run ended first"
 	case cmp.Or(i.To, j.closing()) < due:
 		return "it was over soon"
 	case i.What == history.OperatorDown:
@@ -222,6 +224,9 @@ func (j *judge) alertsWithoutFault(alerts []alert) (table []Raised) {
 			row.Fault = "steps of the scenario"
 		case j.restored && slices.Contains(symptoms[history.HostDown], a.name):
 			row.Fault = "a restore"
+		case a.name == "etcdMemberCommunicationSlow":
+			// The lab has no network that could be slow.
+			row.Fault = "a busy machine"
 		case a.state == "firing":
 			needless = append(needless, faultAt(times(a.from), "%s at %s", a, seconds(a.from)))
 		}

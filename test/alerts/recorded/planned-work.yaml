@@ -651,3 +651,7 @@ tests:
   - expr: group by (alertname, node) (last_over_time(ALERTS{alertstate="firing",alertname!="etcdMemberCommunicationSlow"}[1d]))
     eval_time: 1h0m0s
     exp_samples: []
+  # Members are back before the alert could fire. It must not even begin to wait.
+  - expr: last_over_time(ALERTS{alertname="etcdMembersDown"}[1d])
+    eval_time: 1h
+    exp_samples: []
