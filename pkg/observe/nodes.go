@@ -83,27 +83,27 @@ func (c *conversion) convertNode(from *corev1.Node) facts.Node {
 // nodeReady is false as well where the node's controller has not heard from its kubelet (status Unknown). Anything else
 // than the three values, and conditions that contradict each other, tell nothing (invariant I4).
 func nodeReady(node *corev1.Node) facts.Fact {
-	var told []facts.Fact
+	var reported []facts.Fact
 	for i := range node.Status.Conditions {
 		if node.Status.Conditions[i].Type != corev1.NodeReady {
 			continue
 		}
 		switch node.Status.Conditions[i].Status {
 		case corev1.ConditionTrue:
-			told = append(told, facts.True)
+			reported = append(reported, facts.True)
 		case corev1.ConditionFalse, corev1.ConditionUnknown:
-			told = append(told, facts.False)
+			reported = append(reported, facts.False)
 		default:
-			told = append(told, facts.Unknown)
+			reported = append(reported, facts.Unknown)
 		}
 	}
-	return agreed(told)
+	return agreed(reported)
 }
 
 // agreed is what all say; nobody, or several who contradict each other, say nothing.
-func agreed(told []facts.Fact) facts.Fact {
-	if told = slices.Compact(told); len(told) == 1 {
-		return told[0]
+func agreed(reported []facts.Fact) facts.Fact {
+	if reported = slices.Compact(reported); len(reported) == 1 {
+		return reported[0]
 	}
 	return facts.Unknown
 }
@@ -155,21 +155,21 @@ func lostData(status *corev1.ContainerStatus) (facts.MemberID, bool) {
 }
 
 func podReady(pod *corev1.Pod) facts.Fact {
-	var told []facts.Fact
+	var reported []facts.Fact
 	for i := range pod.Status.Conditions {
 		if pod.Status.Conditions[i].Type != corev1.PodReady {
 			continue
 		}
 		switch pod.Status.Conditions[i].Status {
 		case corev1.ConditionTrue:
-			told = append(told, facts.True)
+			reported = append(reported, facts.True)
 		case corev1.ConditionFalse:
-			told = append(told, facts.False)
+			reported = append(reported, facts.False)
 		default:
-			told = append(told, facts.Unknown)
+			reported = append(reported, facts.Unknown)
 		}
 	}
-	return agreed(told)
+	return agreed(reported)
 }
 
 // claimAddresses tells for each member whether any Node or Machine has one of its addresses (rules R6.4, R6.5). "No" needs

@@ -296,8 +296,8 @@ func TestAPodSaysOnlyWhatItsKubeletTold(t *testing.T) {
 
 func TestReadyOfANode(t *testing.T) {
 	for name, test := range map[string]struct {
-		told []corev1.ConditionStatus
-		want facts.Fact
+		reported []corev1.ConditionStatus
+		want     facts.Fact
 	}{
 		"it says yes":            {[]corev1.ConditionStatus{corev1.ConditionTrue}, facts.True},
 		"it says no":             {[]corev1.ConditionStatus{corev1.ConditionFalse}, facts.False},
@@ -310,7 +310,7 @@ func TestReadyOfANode(t *testing.T) {
 	} {
 		n := node("n", "192.0.2.1", "node-role.kubernetes.io/control-plane=")
 		n.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeMemoryPressure, Status: corev1.ConditionTrue}}
-		for _, status := range test.told {
+		for _, status := range test.reported {
 			n.Status.Conditions = append(n.Status.Conditions, corev1.NodeCondition{Type: corev1.NodeReady, Status: status})
 		}
 		if got := convert(Pass{Objects: Objects{Nodes: Listed([]corev1.Node{n})}}).Nodes[0].Ready; got != test.want {

@@ -35,25 +35,25 @@ func Troubles(pods []corev1.Pod) []Trouble {
 		if pod.DeletionTimestamp != nil || pod.Labels[appLabel] != appEtcd && !IsGuard(pod) {
 			continue
 		}
-		var told []string
+		var reported []string
 		if pod.Status.Phase == corev1.PodFailed {
-			told = append(told, because("the pod failed", pod.Status.Reason, pod.Status.Message))
+			reported = append(reported, because("the pod failed", pod.Status.Reason, pod.Status.Message))
 		}
 		for _, c := range pod.Status.InitContainerStatuses {
 			// One that has ended well has done its work.
 			if c.State.Terminated == nil || c.State.Terminated.ExitCode != 0 {
-				told = append(told, troubleOf(&c)...)
+				reported = append(reported, troubleOf(&c)...)
 			}
 		}
 		for _, c := range pod.Status.ContainerStatuses {
-			told = append(told, troubleOf(&c)...)
+			reported = append(reported, troubleOf(&c)...)
 		}
-		if len(told) > 0 {
+		if len(reported) > 0 {
 			node := facts.NodeName(pod.Spec.NodeName)
 			if IsGuard(pod) {
 				node = GuardNode(pod)
 			}
-			troubles = append(troubles, Trouble{Pod: pod.Name, Node: node, Guard: IsGuard(pod), Text: strings.Join(told, "; ")})
+			troubles = append(troubles, Trouble{Pod: pod.Name, Node: node, Guard: IsGuard(pod), Text: strings.Join(reported, "; ")})
 		}
 	}
 	slices.SortStableFunc(troubles, func(a, b Trouble) int { return cmp.Compare(a.Pod, b.Pod) })
@@ -62,36 +62,36 @@ func Troubles(pods []corev1.Pod) []Trouble {
 
 // MachineTroubles says why a Machine's host is not made, and why its drain fails; nothing of one that says neither.
 func MachineTroubles(m *machinev1beta1.Machine) []string {
-	var told []string
+	var reported []string
 	if m.Status.ErrorReason != nil || m.Status.ErrorMessage != nil {
-		told = append(told, because("it has failed", string(ptr.Deref(m.Status.ErrorReason, "")), ptr.Deref(m.Status.ErrorMessage, "")))
+		reported = append(reported, because("it has failed", string(ptr.Deref(m.Status.ErrorReason, "")), ptr.Deref(m.Status.ErrorMessage, "")))
 	}
 	for _, c := range m.Status.Conditions {
 		if c.Type == machinev1beta1.MachineDrained && c.Status == corev1.ConditionFalse {
-			told = append(told, because("it is not drained", c.Reason, c.Message))
+			reported = append(reported, because("it is not drained", c.Reason, c.Message))
 		}
 	}
-	return told
+	return reported
 }
 
 // troubleOf says why a container does not run, and how it ended before; nothing of one that is as it should be.
 func troubleOf(c *corev1.ContainerStatus) []string {
-	var told []string
+	var reported []string
 	switch waiting, ended := c.State.Waiting, c.State.Terminated; {
 	case waiting != nil && !slices.Contains(starting, waiting.Reason):
-		told = append(told, because("waits", waiting.Reason, waiting.Message))
+		reported = append(reported, because("waits", waiting.Reason, waiting.Message))
 	case ended != nil:
-		told = append(told, endedBy(ended))
+		reported = append(reported, endedBy(ended))
 	case c.Ready || waiting != nil && c.RestartCount == 0:
 		return nil
 	}
 	if last := c.LastTerminationState.Terminated; last != nil {
-		told = append(told, fmt.Sprintf("has restarted %d times and last %s", c.RestartCount, endedBy(last)))
+		reported = append(reported, fmt.Sprintf("has restarted %d times and last %s", c.RestartCount, endedBy(last)))
 	}
-	if len(told) == 0 {
+	if len(reported) == 0 {
 		return nil
 	}
-	return []string{"container " + c.Name + " " + strings.Join(told, ", ")}
+	return []string{"container " + c.Name + " " + strings.Join(reported, ", ")}
 }
 
 func endedBy(t *corev1.ContainerStateTerminated) string {

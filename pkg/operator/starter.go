@@ -113,7 +113,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	comparisons := compare.NewWork(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))
 	loop := pass.NewLoop(pass.LoopConfig{
 		Observer: observer, Clock: cc.Clock, Record: record.writer(), HookBackOff: strips.HookBackOff,
-		Remembered:      []func(*facts.Snapshot){work.Tell, comparisons.Tell},
+		Remembered:      []func(*facts.Snapshot){work.AddFacts, comparisons.AddFacts},
 		HasCertificates: func(node facts.NodeName) bool { return installer.HasCertificates(operand.SecretLister(), node) },
 	})
 	shared := &pass.Operator{

@@ -47,7 +47,7 @@ func fromCluster(ctx context.Context, kubeconfig string) (*observe.Observation, 
 	if err != nil {
 		return nil, fmt.Errorf("find the cluster (run this in a copy of the operator's pod, made by `oc debug`, or give --must-gather): %w", err)
 	}
-	seen, err := operator.Look(ctx, config)
+	seen, err := operator.ObserveOnce(ctx, config)
 	return &seen, err
 }
 

@@ -161,7 +161,7 @@ func TestAWrongClockCostsNotMoreThanOneBackupAnHour(t *testing.T) {
 
 func TestWhenAHostRestoresABackupInATrial(t *testing.T) {
 	const day = 24 * time.Hour
-	calm := Trial{Calm: facts.True, Memory: 100 * gib, Situation: Situation{Disk: Disk{Free: 100 * gib}}}
+	calm := Trial{AllHealthy: facts.True, Memory: 100 * gib, Situation: Situation{Disk: Disk{Free: 100 * gib}}}
 	with := func(change func(*Trial)) Trial {
 		changed := calm
 		change(&changed)
@@ -186,8 +186,8 @@ func TestWhenAHostRestoresABackupInATrial(t *testing.T) {
 		"the one before was tried, and failed":    {[]Backup{last, hour}, with(func(t *Trial) { t.Tried = hour.Name }), reason.TrialDue},
 		"a person wants one every six hours":      {[]Backup{hour, last}, with(func(t *Trial) { t.Every, t.Proved = 6*time.Hour, noon.Add(-time.Hour) }), reason.TrialDue},
 		"the clock went back by a day":            {[]Backup{ago(-day), hour, last}, with(func(t *Trial) { t.Tried = ago(-day).Name }), reason.TrialDue},
-		"a member is away":                        {[]Backup{hour, last}, with(func(t *Trial) { t.Calm = facts.False }), reason.TrialWaitsForMembers},
-		"it is not known whether a member is":     {[]Backup{hour, last}, with(func(t *Trial) { t.Calm = facts.Unknown }), reason.TrialWaitsForMembers},
+		"a member is away":                        {[]Backup{hour, last}, with(func(t *Trial) { t.AllHealthy = facts.False }), reason.TrialWaitsForMembers},
+		"it is not known whether a member is":     {[]Backup{hour, last}, with(func(t *Trial) { t.AllHealthy = facts.Unknown }), reason.TrialWaitsForMembers},
 		"less than two sizes would stay free":     {[]Backup{hour, last}, with(func(t *Trial) { t.Disk.Free = 3*gib + besides - 1 }), reason.TrialWaitsForRoom},
 		"two sizes would stay free":               {[]Backup{hour, last}, with(func(t *Trial) { t.Disk.Free = 3*gib + besides }), reason.TrialDue},
 		"it would take more than half the memory": {[]Backup{hour, last}, with(func(t *Trial) { t.Memory = 2*(gib+besides) - 1 }), reason.TrialWaitsForMemory},

@@ -28,8 +28,8 @@ type Trial struct {
 	// Proved is when a backup was last restored in a trial, and Tried the name of the last one that was tried at all.
 	Proved time.Time
 	Tried  string
-	// Calm: every member is a healthy voter. So nobody joins, restarts or is away.
-	Calm facts.Fact
+	// AllHealthy: every member is a healthy voter. So nobody joins, restarts or is away.
+	AllHealthy facts.Fact
 	// Memory is how many bytes are free.
 	Memory int64
 }
@@ -54,7 +54,7 @@ func Try(t Trial) (string, reason.Finding) {
 	if newest.Name == "" || proved || newest.Name == t.Tried || t.Now.Sub(oldest.Time) < Every {
 		return "", reason.Finding{Reason: reason.TrialsCurrent}
 	}
-	if !t.Calm.Holds() {
+	if !t.AllHealthy.Holds() {
 		return "", reason.Finding{Reason: reason.TrialWaitsForMembers}
 	}
 	if need := (1+Free)*t.Database + besides; t.Disk.Free < need {

@@ -11,8 +11,8 @@ import (
 
 // Decision is what may happen now.
 type Decision struct {
-	// Look: the answer rests on members or API servers, and nobody has looked at them.
-	Look bool
+	// NeedsProbe: the answer rests on members or API servers, and nobody has looked at them.
+	NeedsProbe bool
 	// Make: a new signer takes the place of Newest.
 	Make bool
 	// MarkInUse: Newest takes the place of InUse. That comes before anything is issued.
@@ -122,7 +122,7 @@ func (p *draft) judgeSigner() {
 		p.wait(reason.SignerWaitsForOther, p.Secret, p.OtherChanges)
 		return
 	}
-	if !p.lookedAtMembers() {
+	if !p.probedMembers() {
 		return
 	}
 	if late := p.firstWithout(p.Facts.Bundle, true); late != "" {
@@ -132,13 +132,13 @@ func (p *draft) judgeSigner() {
 	p.Make = true
 }
 
-// lookedAtMembers asks for a look if there was none.
-func (p *draft) lookedAtMembers() bool {
-	p.Look = !p.Looked
-	if p.Looked && !p.MemberList.Holds() {
+// probedMembers asks for a look if there was none.
+func (p *draft) probedMembers() bool {
+	p.NeedsProbe = !p.Probed
+	if p.Probed && !p.MemberList.Holds() {
 		p.wait(reason.MemberListUnknown, "", "")
 	}
-	return p.Looked && p.MemberList.Holds()
+	return p.Probed && p.MemberList.Holds()
 }
 
 // firstWithout names the first who does not run with a bundle that has all of these; nobody, if that is empty.
@@ -174,7 +174,7 @@ func (p *draft) judgeBundle() {
 	needed := p.needed()
 	// Another operator may have changed the signer meanwhile, and left the copy of the former one.
 	if former := p.InUse.CA; former != "" && former != p.Newest.CA && !slices.Contains(append(p.presented(), p.Facts.Bundle...), former) &&
-		p.lookedAtMembers() && p.allKnown() {
+		p.probedMembers() && p.allKnown() {
 		needed = slices.DeleteFunc(needed, func(ca CA) bool { return ca == former })
 	}
 	p.Decision.Bundle = p.Facts.Bundle
@@ -182,7 +182,7 @@ func (p *draft) judgeBundle() {
 		return
 	}
 	unused := slices.DeleteFunc(slices.Clone(p.Facts.Bundle), func(ca CA) bool { return slices.Contains(needed, ca) })
-	if len(unused) > 0 && p.lookedAtMembers() && p.allKnown() {
+	if len(unused) > 0 && p.probedMembers() && p.allKnown() {
 		unused = nil
 	}
 	p.Decision.Bundle = append(unused, needed...)
@@ -249,7 +249,7 @@ func (p *draft) change() {
 			continue
 		}
 		if leaf.Node != "" && node == "" {
-			if !p.lookedAtMembers() || p.othersChange(leaf.Node) {
+			if !p.probedMembers() || p.othersChange(leaf.Node) {
 				return
 			}
 			node = leaf.Node
@@ -272,7 +272,7 @@ func (p *draft) successor(leaf *Leaf) CA {
 // trustsNewest: each member has proved that it trusts the new signer, and each API server runs with its CA, if that matters
 // (invariant I13).
 func (p *draft) trustsNewest(servers bool) bool {
-	if !p.lookedAtMembers() {
+	if !p.probedMembers() {
 		return false
 	}
 	late := p.firstWithout([]CA{p.Newest.CA}, servers)
@@ -318,7 +318,7 @@ func (p *draft) judgeSignerInUse() {
 		p.MarkInUse = true
 		return
 	}
-	if slices.ContainsFunc(p.Leaves, func(l Leaf) bool { return l.Issuer != p.Newest.CA }) || !p.lookedAtMembers() {
+	if slices.ContainsFunc(p.Leaves, func(l Leaf) bool { return l.Issuer != p.Newest.CA }) || !p.probedMembers() {
 		return
 	}
 	for i := range p.Members {

@@ -47,8 +47,8 @@ func TestDecide(t *testing.T) {
 			want:  Decision{Make: true},
 		},
 		"the signer was deleted, and nobody has looked at members": {
-			edits: []func(*Facts){func(f *Facts) { f.Newest, f.Looked = stored(""), false }},
-			want:  Decision{Look: true},
+			edits: []func(*Facts){func(f *Facts) { f.Newest, f.Probed = stored(""), false }},
+			want:  Decision{NeedsProbe: true},
 		},
 		"the signer was deleted before the installation has ended": {
 			edits: []func(*Facts){func(f *Facts) { f.Newest, f.Installed = stored(""), facts.False }},

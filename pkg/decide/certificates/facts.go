@@ -41,8 +41,8 @@ type Facts struct {
 	// Leaves are the certificates that there should be.
 	Leaves []Leaf
 
-	// Looked: Members and APIServers were looked at. MemberList is True if Members has everybody, and APIServerList likewise.
-	Looked                    bool
+	// Probed: Members and APIServers were looked at. MemberList is True if Members has everybody, and APIServerList likewise.
+	Probed                    bool
 	MemberList, APIServerList facts.Fact
 	Members                   []Member
 	APIServers                []APIServer

@@ -102,7 +102,7 @@ func stored(ca CA) Signer {
 func (c *cluster) facts() Facts {
 	f := Facts{
 		Now: now, Installed: facts.True, Secret: "signer", Newest: stored(c.newest), InUse: stored(c.inUse), Asked: c.asked,
-		Bundle: c.bundle, Looked: true, MemberList: facts.True, APIServerList: facts.True,
+		Bundle: c.bundle, Probed: true, MemberList: facts.True, APIServerList: facts.True,
 	}
 	for secret, leaf := range c.leaves {
 		l := Leaf{Secret: secret, Good: leaf.from != "", Issuer: leaf.from, Until: now.AddDate(4, 0, 0)}

@@ -49,7 +49,7 @@ func (w *world) facts() Facts {
 	f := Facts{
 		Now: now, Installed: facts.True, Secret: "signer", Newest: stored(w.newest), InUse: stored(w.inUse), Bundle: []CA{older},
 		Leaves: []Leaf{{Secret: "client", Good: w.client != "", Issuer: w.client, Until: now.AddDate(4, 0, 0)}},
-		Looked: true, MemberList: facts.True, APIServerList: facts.True, APIServers: []APIServer{{Name: "the API server on node a", Trusts: w.server}},
+		Probed: true, MemberList: facts.True, APIServerList: facts.True, APIServers: []APIServer{{Name: "the API server on node a", Trusts: w.server}},
 	}
 	for i, p := range w.peers {
 		node := facts.NodeName('a' + rune(i))
@@ -70,7 +70,7 @@ var lost = map[string]func(f *Facts){
 	"nothing":           func(*Facts) {},
 	"the newest signer": func(f *Facts) { f.Newest = Signer{} },
 	"members and API servers": func(f *Facts) {
-		f.Looked, f.MemberList, f.APIServerList, f.Members, f.APIServers = false, 0, 0, nil, nil
+		f.Probed, f.MemberList, f.APIServerList, f.Members, f.APIServers = false, 0, 0, nil, nil
 	},
 	"the member list":            func(f *Facts) { f.MemberList, f.Members = 0, nil },
 	"the API servers":            func(f *Facts) { f.APIServerList, f.APIServers = 0, nil },

@@ -182,7 +182,7 @@ func (p *draft) repairs() string {
 	}
 	for i := range p.nodes {
 		n := &p.nodes[i]
-		if n.hostsVoter.Holds() && !p.isToldCurrent(n) {
+		if n.hostsVoter.Holds() && !p.statusIsCurrent(n) {
 			return string(n.Node)
 		}
 	}
@@ -404,15 +404,15 @@ func (p *draft) stable() facts.Fact {
 	}
 	for i := range p.nodes {
 		n := &p.nodes[i]
-		if !p.isToldCurrent(n) && !p.lostForGood(n) {
+		if !p.statusIsCurrent(n) && !p.lostForGood(n) {
 			return facts.False
 		}
 	}
 	return facts.True
 }
 
-// isToldCurrent: the node status says that the node runs the latest revision and takes no other.
-func (p *draft) isToldCurrent(n *revisionNode) bool {
+// statusIsCurrent: the node status says that the node runs the latest revision and takes no other.
+func (p *draft) statusIsCurrent(n *revisionNode) bool {
 	return n.Current == p.LatestRevision && n.Target == 0
 }
 

@@ -24,7 +24,7 @@ const (
 	// StatusFile is in the folder with the backups that a host makes by itself.
 	StatusFile = "status.json"
 
-	lookEvery = time.Minute
+	checkEvery = time.Minute
 	// retryAfter is the time after a backup that failed: another may take as much of the disk.
 	retryAfter = 10 * time.Minute
 	// mostStored is how many types of objects have a series each.
@@ -35,14 +35,14 @@ const (
 type Status struct {
 	// Newest is the last that was read back.
 	Newest *Manifest `json:"newest,omitempty"`
-	Told
+	Outcome
 	Trial Trial `json:"trial"`
 	// Space says when the database will be full; nothing if that was not in sight when the newest backup was made.
-	Space Told `json:"space,omitzero"`
+	Space Outcome `json:"space,omitzero"`
 }
 
-// Told says what became of the last attempt, and what a person can do.
-type Told struct {
+// Outcome says what became of the last attempt, and what a person can do.
+type Outcome struct {
 	Reason  reason.Reason `json:"reason"`
 	Message string        `json:"message"`
 	Remedy  string        `json:"remedy"`
@@ -59,9 +59,9 @@ func Keep(ctx context.Context, c Config, folder string) {
 		fmt.Fprintln(c.Log, err)
 	}
 	for ctx.Err() == nil {
-		pause := lookEvery
+		pause := checkEvery
 		from := c.ask(ctx, client)
-		err := c.look(ctx, from, folder)
+		err := c.backUpIfDue(ctx, from, folder)
 		if err == nil {
 			err = c.try(ctx, from, folder)
 		}
@@ -76,8 +76,8 @@ func Keep(ctx context.Context, c Config, folder string) {
 	}
 }
 
-// look makes a backup if one is due.
-func (c Config) look(ctx context.Context, from source, folder string) error {
+// backUpIfDue makes a backup if one is due.
+func (c Config) backUpIfDue(ctx context.Context, from source, folder string) error {
 	if err := removeRests(folder); err != nil {
 		// There may be room all the same.
 		fmt.Fprintln(c.Log, err)
@@ -95,7 +95,7 @@ func (c Config) look(ctx context.Context, from source, folder string) error {
 		if finding.Reason == reason.BackupsCurrent {
 			return nil
 		}
-		return c.tell(ctx, folder, func(s *Status) { s.Told = say(finding, from.silence) })
+		return c.updateStatus(ctx, folder, func(s *Status) { s.Outcome = say(finding, from.silence) })
 	}
 	made, err := c.take(ctx, from, folder, true)
 	if ctx.Err() != nil {
@@ -103,17 +103,17 @@ func (c Config) look(ctx context.Context, from source, folder string) error {
 	}
 	if err != nil {
 		failed := reason.Finding{Reason: reason.BackupFailed, Other: err.Error()}
-		return errors.Join(err, c.tell(ctx, folder, func(s *Status) { s.Told = say(failed, nil) }))
+		return errors.Join(err, c.updateStatus(ctx, folder, func(s *Status) { s.Outcome = say(failed, nil) }))
 	}
 	s.Disk.Free -= made.bytes()
 	gone, tight := decide.Prune(c.Now(), append(s.Backups, list([]Backup{made}, "")...), made.Manifest.Name, s.Disk, from.database)
 	err = drop(folder, gone)
-	told := reason.Finding{Reason: reason.BackupsCurrent}
+	outcome := reason.Finding{Reason: reason.BackupsCurrent}
 	if tight != nil {
-		told = *tight
+		outcome = *tight
 	}
 	space := fillsUp(all, made, from.room)
-	return errors.Join(err, c.tell(ctx, folder, func(s *Status) { s.Told, s.Space = say(told, nil), space }))
+	return errors.Join(err, c.updateStatus(ctx, folder, func(s *Status) { s.Outcome, s.Space = say(outcome, nil), space }))
 }
 
 // removeRests removes what a kill or a power cut has left. It may take the room that the next backup waits for.
@@ -127,7 +127,7 @@ func removeRests(folder string) error {
 }
 
 // fillsUp costs etcd nothing, since each backup is read anyway (rule R18.3).
-func fillsUp(earlier []Backup, made Backup, room int64) Told {
+func fillsUp(earlier []Backup, made Backup, room int64) Outcome {
 	var contents []defrag.Content
 	for _, b := range append(earlier, made) {
 		contents = append(contents, defrag.Content{Time: b.Manifest.Time, Stored: b.Manifest.Stored})
@@ -135,7 +135,7 @@ func fillsUp(earlier []Backup, made Backup, room int64) Told {
 	if finding := defrag.FillsUp(contents[len(earlier)], contents[:len(earlier)], room); finding != nil {
 		return say(*finding, nil)
 	}
-	return Told{}
+	return Outcome{}
 }
 
 // drop deletes backups, each of which is gone as a whole before its first file is.
@@ -186,12 +186,12 @@ func (c Config) situation(from source, folder string, backups []decide.Backup) (
 }
 
 // say words a finding. A member that does not answer has a cause.
-func say(f reason.Finding, cause error) Told {
-	told := Told{Reason: f.Reason, Message: f.Message(), Remedy: f.Unblock()}
+func say(f reason.Finding, cause error) Outcome {
+	outcome := Outcome{Reason: f.Reason, Message: f.Message(), Remedy: f.Unblock()}
 	if cause != nil {
-		told.Message += ": " + cause.Error()
+		outcome.Message += ": " + cause.Error()
 	}
-	return told
+	return outcome
 }
 
 // readStatus returns nothing of a file that cannot be read, as of none.
@@ -200,8 +200,8 @@ func readStatus(folder string) (s Status) {
 	return s
 }
 
-// tell changes the status, and writes a line to the log if it says something else than before.
-func (c Config) tell(ctx context.Context, folder string, change func(*Status)) error {
+// updateStatus changes the status, and writes a line to the log if it says something else than before.
+func (c Config) updateStatus(ctx context.Context, folder string, change func(*Status)) error {
 	last := readStatus(folder)
 	next := last
 	change(&next)
@@ -212,13 +212,13 @@ func (c Config) tell(ctx context.Context, folder string, change func(*Status)) e
 	next.Newest = nil
 	for _, b := range all {
 		// After the clock went back, one of the future would hide that later ones fail.
-		if next.Newest == nil || !b.Manifest.Time.After(c.Now().Add(lookEvery)) {
+		if next.Newest == nil || !b.Manifest.Time.After(c.Now().Add(checkEvery)) {
 			next.Newest = b.Manifest
 		}
 	}
-	for _, told := range []struct{ last, next Told }{{last.Told, next.Told}, {last.Trial.Told, next.Trial.Told}} {
-		if told.last.Message != told.next.Message {
-			fmt.Fprintf(c.Log, "%s: %s (remedy: %s)\n", told.next.Reason, told.next.Message, told.next.Remedy)
+	for _, outcome := range []struct{ last, next Outcome }{{last.Outcome, next.Outcome}, {last.Trial.Outcome, next.Trial.Outcome}} {
+		if outcome.last.Message != outcome.next.Message {
+			fmt.Fprintf(c.Log, "%s: %s (remedy: %s)\n", outcome.next.Reason, outcome.next.Message, outcome.next.Remedy)
 		}
 	}
 	return files.WriteJSON(ctx, filepath.Join(folder, StatusFile), next)

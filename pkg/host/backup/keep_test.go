@@ -39,9 +39,9 @@ func (h *host) count(t *testing.T) int {
 
 func TestAHostMakesABackupAnHourAndTellsOfTheNewest(t *testing.T) {
 	h := newHost(t)
-	look := func(want int) {
+	backUpIfDue := func(want int) {
 		t.Helper()
-		if err := h.look(t.Context(), h.from, h.folder); err != nil {
+		if err := h.backUpIfDue(t.Context(), h.from, h.folder); err != nil {
 			t.Fatal(err)
 		}
 		if got := h.count(t); got != want {
@@ -51,13 +51,13 @@ func TestAHostMakesABackupAnHourAndTellsOfTheNewest(t *testing.T) {
 	if got := Metrics(h.folder); !strings.Contains(got, "last_backup_timestamp_seconds 0\n") {
 		t.Errorf("before the first backup: %s", got)
 	}
-	look(1)
-	look(1)
+	backUpIfDue(1)
+	backUpIfDue(1)
 	if got := Metrics(h.folder); !strings.Contains(got, fmt.Sprintf("last_backup_timestamp_seconds %d\n", h.now.Unix())) {
 		t.Errorf("after the first backup: %s", got)
 	}
 	h.now = h.now.Add(time.Hour)
-	look(2)
+	backUpIfDue(2)
 	if s := h.status(t); s.Reason != reason.BackupsCurrent || !s.Newest.Time.Equal(h.now) || s.Newest.Revision != 10 {
 		t.Errorf("unexpected status: %+v", s)
 	}
@@ -65,7 +65,7 @@ func TestAHostMakesABackupAnHourAndTellsOfTheNewest(t *testing.T) {
 	// A member that is cut off makes none, and says why.
 	h.now = h.now.Add(time.Hour)
 	h.from.Current = facts.False
-	look(2)
+	backUpIfDue(2)
 	if s := h.status(t); s.Reason != reason.BackupOfLateMember || s.Newest == nil || s.Remedy == "" {
 		t.Errorf("unexpected status: %+v", s)
 	}
@@ -74,20 +74,20 @@ func TestAHostMakesABackupAnHourAndTellsOfTheNewest(t *testing.T) {
 	// One that fails costs none of the others.
 	whole := h.from.copy
 	h.from.copy = func(context.Context, io.Writer) error { return errors.New("the member hangs") }
-	if err := h.look(t.Context(), h.from, h.folder); err == nil {
+	if err := h.backUpIfDue(t.Context(), h.from, h.folder); err == nil {
 		t.Error("no error")
 	}
 	if s := h.status(t); s.Reason != reason.BackupFailed || !strings.Contains(s.Message, "the member hangs") || h.count(t) != 2 {
 		t.Errorf("unexpected status: %+v", s)
 	}
 	h.from.copy = whole
-	look(3)
+	backUpIfDue(3)
 
 	// An old one goes for each new one.
 	h.now = h.now.Add(15 * 24 * time.Hour)
-	look(3)
+	backUpIfDue(3)
 	h.now = h.now.Add(time.Hour)
-	look(3)
+	backUpIfDue(3)
 }
 
 func TestABackupForAScheduleMakesRoomOnlyIfItIsGood(t *testing.T) {
@@ -116,7 +116,7 @@ func TestTheHostDeletesOnlyWhatItMadeByItself(t *testing.T) {
 	write(t, filepath.Join(h.folder, "2026-01-02_000000", "thesis.txt"), "mine")
 	write(t, filepath.Join(h.folder, "snapshot_2026-01-01_000000.db"), "mine")
 	before := filesIn(t, h.folder)
-	if err := h.look(t.Context(), h.from, h.folder); err != nil {
+	if err := h.backUpIfDue(t.Context(), h.from, h.folder); err != nil {
 		t.Fatal(err)
 	}
 	if after := filesIn(t, h.folder); len(after) != len(before)+4 {

@@ -31,15 +31,15 @@ type source struct {
 	// place is its place among all voters.
 	place, voters int
 	copy          func(ctx context.Context, to io.Writer) error
-	// calm tells whether every member is a healthy voter.
-	calm func(ctx context.Context) facts.Fact
+	// allHealthy tells whether every member is a healthy voter.
+	allHealthy func(ctx context.Context) facts.Fact
 }
 
 // ask asks the member what it is worth. Another member could answer for it, but a backup is of this one.
 func (c Config) ask(ctx context.Context, client *etcdclient.Client) source {
 	s := source{
-		copy: func(ctx context.Context, to io.Writer) error { return client.Snapshot(ctx, c.Endpoint, to) },
-		calm: func(ctx context.Context) facts.Fact { return c.isCalm(ctx, client) },
+		copy:       func(ctx context.Context, to io.Writer) error { return client.Snapshot(ctx, c.Endpoint, to) },
+		allHealthy: func(ctx context.Context) facts.Fact { return c.areAllHealthy(ctx, client) },
 	}
 	var status etcdclient.Status
 	if s.header, status, s.silence = client.Status(ctx, c.Endpoint); s.silence != nil {

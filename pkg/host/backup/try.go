@@ -21,9 +21,9 @@ import (
 const (
 	// trialFolder, beside the backups, has the data of a trial restore.
 	trialFolder = ".trial-restore"
-	// trialPatience is how long one may take, and lookBeside the time between two questions whether it may go on.
-	trialPatience = 30 * time.Minute
-	lookBeside    = 10 * time.Second
+	// trialPatience is how long one may take, and checkDuringTrial the time between two questions whether it may go on.
+	trialPatience    = 30 * time.Minute
+	checkDuringTrial = 10 * time.Second
 )
 
 // Trial is what a host tells of its trial restores.
@@ -33,7 +33,7 @@ type Trial struct {
 	At     time.Time `json:"at,omitzero"`
 	// Tried is the name of the last one that was tried.
 	Tried string `json:"tried,omitempty"`
-	Told
+	Outcome
 }
 
 // errDisturbed ends a trial restore that may not go on.
@@ -50,12 +50,12 @@ func (c Config) try(ctx context.Context, from source, folder string) error {
 	if err != nil {
 		return err
 	}
-	name, finding := decide.Try(decide.Trial{Situation: s, Every: c.TryEvery, Proved: last.Trial.At, Tried: last.Trial.Tried, Calm: from.calm(ctx), Memory: freeMemory()})
+	name, finding := decide.Try(decide.Trial{Situation: s, Every: c.TryEvery, Proved: last.Trial.At, Tried: last.Trial.Tried, AllHealthy: from.allHealthy(ctx), Memory: freeMemory()})
 	if name == "" {
 		if finding.Reason == reason.TrialsCurrent {
 			return nil
 		}
-		return c.tell(ctx, folder, func(s *Status) { s.Trial.Told = say(finding, nil) })
+		return c.updateStatus(ctx, folder, func(s *Status) { s.Trial.Outcome = say(finding, nil) })
 	}
 	b := all[slices.IndexFunc(all, func(b Backup) bool { return b.Manifest.Name == name })]
 	fmt.Fprintln(c.Log, finding.Message())
@@ -65,15 +65,15 @@ func (c Config) try(ctx context.Context, from source, folder string) error {
 	case ctx.Err() != nil:
 		return nil
 	case errors.Is(err, errDisturbed):
-		return c.tell(ctx, folder, func(s *Status) { s.Trial.Told = say(reason.Finding{Reason: reason.TrialWaitsForMembers}, nil) })
+		return c.updateStatus(ctx, folder, func(s *Status) { s.Trial.Outcome = say(reason.Finding{Reason: reason.TrialWaitsForMembers}, nil) })
 	}
-	return c.tell(ctx, folder, func(s *Status) {
+	return c.updateStatus(ctx, folder, func(s *Status) {
 		s.Trial.Tried = name
 		if err != nil {
-			s.Trial.Told = say(reason.Finding{Reason: reason.TrialFailed, Subject: name, Other: err.Error()}, nil)
+			s.Trial.Outcome = say(reason.Finding{Reason: reason.TrialFailed, Subject: name, Other: err.Error()}, nil)
 			return
 		}
-		s.Trial.Proved, s.Trial.At, s.Trial.Told = name, began.UTC().Truncate(time.Second), say(reason.Finding{Reason: reason.TrialsCurrent}, nil)
+		s.Trial.Proved, s.Trial.At, s.Trial.Outcome = name, began.UTC().Truncate(time.Second), say(reason.Finding{Reason: reason.TrialsCurrent}, nil)
 	})
 }
 
@@ -87,8 +87,8 @@ func (c Config) restoreAside(ctx context.Context, from source, b Backup, work st
 	go func() {
 		for ctx.Err() == nil {
 			select {
-			case <-time.After(lookBeside):
-				if !from.calm(ctx).Holds() {
+			case <-time.After(checkDuringTrial):
+				if !from.allHealthy(ctx).Holds() {
 					stop(errDisturbed)
 				}
 			case <-ctx.Done():
@@ -102,8 +102,8 @@ func (c Config) restoreAside(ctx context.Context, from source, b Backup, work st
 	return err
 }
 
-// isCalm tells whether every member is a healthy voter.
-func (c Config) isCalm(ctx context.Context, client *etcdclient.Client) facts.Fact {
+// areAllHealthy tells whether every member is a healthy voter.
+func (c Config) areAllHealthy(ctx context.Context, client *etcdclient.Client) facts.Fact {
 	list, err := client.MemberList(ctx, []string{c.Endpoint})
 	if err != nil {
 		return facts.Unknown

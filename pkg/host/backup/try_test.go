@@ -36,7 +36,7 @@ func trying(t *testing.T, end func(ctx context.Context) error) (h *host, tried *
 func (h *host) pass(t *testing.T, d time.Duration) {
 	t.Helper()
 	h.now = h.now.Add(d)
-	if err := errors.Join(h.look(t.Context(), h.from, h.folder), h.try(t.Context(), h.from, h.folder)); err != nil {
+	if err := errors.Join(h.backUpIfDue(t.Context(), h.from, h.folder), h.try(t.Context(), h.from, h.folder)); err != nil {
 		t.Fatal(err)
 	}
 	if files.Exists(filepath.Join(h.folder, trialFolder)) {
@@ -84,17 +84,17 @@ func TestATrialRestoreGivesWayToTheMembers(t *testing.T) {
 			t.Errorf("of one that hangs: %+v", s.Trial)
 		}
 		asked := 0
-		h.from.calm = func(context.Context) facts.Fact {
+		h.from.allHealthy = func(context.Context) facts.Fact {
 			asked++
 			return facts.Known(asked < 3)
 		}
 		began := time.Now()
 		h.pass(t, time.Hour)
-		if s := h.status(t); len(*tried) != 2 || s.Trial.Reason != reason.TrialWaitsForMembers || time.Since(began) != 2*lookBeside {
+		if s := h.status(t); len(*tried) != 2 || s.Trial.Reason != reason.TrialWaitsForMembers || time.Since(began) != 2*checkDuringTrial {
 			t.Errorf("after %s: %+v", time.Since(began), s.Trial)
 		}
 		// It was no failure of the backup.
-		h.from.calm = func(context.Context) facts.Fact { return facts.True }
+		h.from.allHealthy = func(context.Context) facts.Fact { return facts.True }
 		h.pass(t, time.Minute)
 		if len(*tried) != 3 || (*tried)[1] != (*tried)[2] {
 			t.Errorf("these were tried: %v", *tried)

@@ -143,7 +143,7 @@ func newHost(t *testing.T) *host {
 	h.from = source{
 		Member: decide.Member{Runs: facts.True, Current: facts.True, Corrupt: facts.False},
 		header: etcdclient.Header{ClusterID: 0xc, Member: 31}, database: testPage, voters: 1,
-		calm: func(context.Context) facts.Fact { return facts.True },
+		allHealthy: func(context.Context) facts.Fact { return facts.True },
 		copy: func(_ context.Context, to io.Writer) error {
 			_, err := to.Write(snapshot(t))
 			return err

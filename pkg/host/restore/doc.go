@@ -5,7 +5,7 @@
 //	others.go   who else could go on with the old cluster, and who takes the vote from him
 //	prepare.go  restores into a folder beside the data, and sees that etcd serves it
 //	unpack.go   runs etcdutl, no faster than the disk
-//	tell.go     what is lost, and how long it takes
+//	plan.go     what is lost, and how long it takes
 //	disable.go  keeps etcd from starting with the data of the old cluster on this host
 //
 // The restored data are ready in one step. What follows is done by package start, at whichever start of etcd comes next: so a

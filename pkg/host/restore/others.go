@@ -118,11 +118,11 @@ func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
 
 // recorded asks a host for the highest revision that it has on record; 0 if it does not tell.
 func (r *restoring) recorded(ctx context.Context, address string) int64 {
-	var told start.Revision
+	var record start.Revision
 	if config, err := r.TLS.Load(); err == nil {
-		_ = serve.Ask(ctx, address, "/revision", config, &told)
+		_ = serve.Ask(ctx, address, "/revision", config, &record)
 	}
-	return told.MaxRevision
+	return record.MaxRevision
 }
 
 // nameOf finds the name of a member in the backup. A later one has only its address.

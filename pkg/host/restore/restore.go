@@ -113,7 +113,7 @@ func Run(ctx context.Context, c Config) error {
 		}
 	}
 	if c.DryRun {
-		r.tellPlan(c.Now().Sub(began))
+		r.printPlan(c.Now().Sub(began))
 		return nil
 	}
 	// The restored data are on the disk by now, and members may be gone before the next question.

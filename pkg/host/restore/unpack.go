@@ -15,11 +15,11 @@ import (
 )
 
 const (
-	// piece is how much etcdutl may write before it waits for the disk, and lookEvery about the time that it needs for that.
-	piece     = 8 << 20
-	lookEvery = 10 * time.Millisecond
-	// tellEvery is how much is copied between two lines of progress.
-	tellEvery = 256 << 20
+	// piece is how much etcdutl may write before it waits for the disk, and checkEvery about the time that it needs for that.
+	piece      = 8 << 20
+	checkEvery = 10 * time.Millisecond
+	// progressEvery is how much is copied between two lines of progress.
+	progressEvery = 256 << 20
 )
 
 // unpack has etcdutl restore a snapshot into a data directory. An error has its last words.
@@ -46,7 +46,7 @@ func (r *restoring) unpack(ctx context.Context, snapshot, directory string, prog
 			}
 			lines := strings.Split(strings.TrimSpace(output.String()), "\n")
 			return errors.Join(ctx.Err(), fmt.Errorf("%s (%w)", lines[len(lines)-1], err))
-		case <-time.After(lookEvery):
+		case <-time.After(checkEvery):
 		}
 		info, err := os.Stat(databaseIn(directory))
 		if err != nil || info.Size() < written+piece {
@@ -58,7 +58,7 @@ func (r *restoring) unpack(ctx context.Context, snapshot, directory string, prog
 			unwritten = err
 		}
 		_ = command.Process.Signal(syscall.SIGCONT)
-		if info.Size()/tellEvery > written/tellEvery {
+		if info.Size()/progressEvery > written/progressEvery {
 			fmt.Fprintf(progress, "  %d of %d MiB\n", min(info.Size(), r.size)>>20, r.size>>20)
 		}
 		written = info.Size()

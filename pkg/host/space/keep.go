@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	lookEvery = time.Minute
+	checkEvery = time.Minute
 	// hurry is the time between two looks while etcd is full. It is also how long clients keep the past that they have seen.
 	hurry = 5 * time.Second
 	// patience is how long a member may write its database anew.
@@ -34,8 +34,8 @@ func Keep(ctx context.Context, files etcdclient.TLSFiles, endpoint string, log i
 	k := &keeper{client: etcdclient.New(etcdclient.Config{TLS: files}), endpoint: endpoint, log: log}
 	defer k.client.Close()
 	for ctx.Err() == nil {
-		pause := lookEvery
-		full, err := k.look(ctx)
+		pause := checkEvery
+		full, err := k.takeStep(ctx)
 		if full {
 			pause = hurry
 		}
@@ -49,8 +49,8 @@ func Keep(ctx context.Context, files etcdclient.TLSFiles, endpoint string, log i
 	}
 }
 
-// look takes this host's step, and reports whether etcd is full.
-func (k *keeper) look(ctx context.Context) (full bool, err error) {
+// takeStep takes this host's step, and reports whether etcd is full.
+func (k *keeper) takeStep(ctx context.Context) (full bool, err error) {
 	list, err := k.client.MemberList(ctx, []string{k.endpoint})
 	if err != nil {
 		return false, err

@@ -227,8 +227,8 @@ func TestAnOddListOfMembersIsNamedAndStartsNothingWrong(t *testing.T) {
 		client := etcdclient.New(etcdclient.Config{})
 		s, _, unheard, err := c.observe(t.Context(), client, nil)
 		client.Close()
-		if told := errors.Join(unheard, err); told == nil || !strings.Contains(told.Error(), named) {
-			t.Errorf("%s: it says %v", name, told)
+		if reported := errors.Join(unheard, err); reported == nil || !strings.Contains(reported.Error(), named) {
+			t.Errorf("%s: it says %v", name, reported)
 		}
 		if err == nil && Decide(s).Step != Wait || s.Cluster != 0 {
 			t.Errorf("%s: %+v for cluster %x", name, Decide(s), s.Cluster)

@@ -18,8 +18,8 @@ import (
 // doubt is how long etcd must be away before a backup may have been restored elsewhere, and how long silent hosts are waited for.
 const doubt = 5 * time.Minute
 
-// told is what a host has told last, and when. One that never has was asked first then.
-type told struct {
+// reported is what a host has told last, and when. One that never has was asked first then.
+type reported struct {
 	Revision
 	at time.Time
 }
@@ -27,7 +27,7 @@ type told struct {
 // askOthers finds out whether these data may go on without a list of members. Hosts that were lost when a backup was restored, and come
 // back together, could otherwise have a quorum of the old cluster (rule R17.1). What a host has told counts until it tells something
 // else: one answer that is lost must not revive that cluster.
-func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard map[string]told, s *Situation, endpoints []string) {
+func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard map[string]reported, s *Situation, endpoints []string) {
 	now := c.Now()
 	// The last entry seems to be of the future if the clock went back. That proves nothing.
 	if now.Sub(lastEntry(c.DataDirectory)).Abs() < doubt {
@@ -46,15 +46,15 @@ func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard 
 			continue
 		}
 		asked.Go(func() {
-			host, answer := u.Hostname(), told{at: now}
+			host, answer := u.Hostname(), reported{at: now}
 			header, _, unserved := client.Status(ctx, endpoint)
-			untold := serve.Ask(ctx, host, "/revision", config, &answer.Revision)
+			unreported := serve.Ask(ctx, host, "/revision", config, &answer.Revision)
 			mu.Lock()
 			defer mu.Unlock()
-			if _, asked := heard[host]; untold == nil {
+			if _, asked := heard[host]; unreported == nil {
 				heard[host] = answer
 			} else if !asked {
-				heard[host] = told{at: now}
+				heard[host] = reported{at: now}
 			}
 			last := heard[host]
 			switch {
@@ -62,7 +62,7 @@ func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard 
 				served = true
 			case last.ClusterID != s.Data.Cluster && last.MaxRevision > own.MaxRevision:
 				later = append(later, host)
-			case untold != nil && now.Sub(last.at) < doubt:
+			case unreported != nil && now.Sub(last.at) < doubt:
 				silent = append(silent, host)
 			}
 		})

@@ -78,13 +78,13 @@ func TestWhatAHostHasToldCountsWhileItIsSilent(t *testing.T) {
 	defer client.Close()
 	c := Config{DataDirectory: t.TempDir(), Now: func() time.Time { return now }}
 	for name, test := range map[string]struct {
-		before        map[string]told
+		before        map[string]reported
 		later, silent string
 	}{
-		"it has later data of another cluster": {map[string]told{host: {Revision{ClusterID: 2, MaxRevision: 1}, now.Add(-time.Hour)}}, host, ""},
-		"it had none a moment ago":             {map[string]told{host: {Revision{ClusterID: 1, MaxRevision: 1}, now.Add(-time.Minute)}}, "", host},
-		"it has been silent for 5 minutes":     {map[string]told{host: {at: now.Add(-doubt)}}, "", ""},
-		"it is asked for the first time":       {map[string]told{}, "", host},
+		"it has later data of another cluster": {map[string]reported{host: {Revision{ClusterID: 2, MaxRevision: 1}, now.Add(-time.Hour)}}, host, ""},
+		"it had none a moment ago":             {map[string]reported{host: {Revision{ClusterID: 1, MaxRevision: 1}, now.Add(-time.Minute)}}, "", host},
+		"it has been silent for 5 minutes":     {map[string]reported{host: {at: now.Add(-doubt)}}, "", ""},
+		"it is asked for the first time":       {map[string]reported{}, "", host},
 	} {
 		s := Situation{Data: Data{Condition: Readable, Cluster: 1, Member: 1}}
 		c.askOthers(t.Context(), client, test.before, &s, []string{"https://" + host + ":2379"})

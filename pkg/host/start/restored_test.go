@@ -65,8 +65,8 @@ func TestRestoredDataAreTakenAlsoIfItLosesPowerAgainAndAgain(t *testing.T) {
 		if diff := cmp.Diff(Cluster{ID: "c2", Endpoints: []string{"https://192.0.2.1:2379"}}, cluster); diff != "" {
 			t.Errorf("ended at step %d: the host would ask others (-want +got):\n%s", steps, diff)
 		}
-		if told, err := os.ReadFile(filepath.Join(directory, RevisionFile)); err != nil || string(told) != "new" {
-			t.Errorf("ended at step %d: the host tells others %q, %v", steps, told, err)
+		if reported, err := os.ReadFile(filepath.Join(directory, RevisionFile)); err != nil || string(reported) != "new" {
+			t.Errorf("ended at step %d: the host tells others %q, %v", steps, reported, err)
 		}
 		if files.Exists(fresh) {
 			t.Errorf("ended at step %d: %s is left behind", steps, fresh)

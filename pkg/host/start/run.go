@@ -60,7 +60,7 @@ func Run(ctx context.Context, c Config) error {
 	defer client.Close()
 	probes := answerProbes(c.Probes)
 	defer probes.close()
-	said, began, heard := "", c.Now(), map[string]told{}
+	said, began, heard := "", c.Now(), map[string]reported{}
 	for ctx.Err() == nil {
 		if err := takeRestored(ctx, c.DataDirectory, c.HostFolder); err != nil {
 			return err
@@ -110,7 +110,7 @@ func rest(ctx context.Context) {
 
 // observe reads the facts. heard has what other hosts have told before. unheard is why no member list was read; an error is one that a
 // person has to see to.
-func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard map[string]told) (s Situation, last started, unheard, err error) {
+func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard map[string]reported) (s Situation, last started, unheard, err error) {
 	var cluster Cluster
 	if s.Data, err = ReadData(c.DataDirectory); err != nil {
 		return s, last, nil, err

@@ -6,7 +6,7 @@
 // others. Each host issues its own certificates, for the keys that it has.
 //
 //	signer.go  the signer; the operator makes the same one
-//	look.go    what is on the host, and why nothing may be done
+//	host.go    what is on the host, and why nothing may be done
 //	wake.go    says what will be done, and does it
 //	end.go     ends etcd, so that the kubelet starts it again
 package wake

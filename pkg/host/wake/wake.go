@@ -40,11 +40,11 @@ func Run(ctx context.Context, c Config) error {
 		return fmt.Errorf("wait for installers: %w", err)
 	}
 	defer lock.Close()
-	h, err := c.look(ctx)
+	h, err := c.inspect(ctx)
 	if err != nil {
 		return err
 	}
-	h.tell()
+	h.printPlan()
 	if !c.Yes {
 		fmt.Fprintln(c.Out, "Nothing was done. Add --yes to do it.")
 		return nil
@@ -74,8 +74,8 @@ func Run(ctx context.Context, c Config) error {
 
 func (h *host) fileForOthers() string { return filepath.Join(h.Resources, signerFile) }
 
-// tell says what is done, before it is.
-func (h *host) tell() {
+// printPlan says what is done, before it is.
+func (h *host) printPlan() {
 	fmt.Fprintf(h.Out, "The clock of this host says %s.\n", say(h.Now))
 	for _, path := range h.old {
 		fmt.Fprintf(h.Out, "This certificate is replaced, and its key stays: %s\n", path)

@@ -71,20 +71,20 @@ func (o *Observer) newCaches() caches {
 		})
 	c.infrastructure = newCached(o, &c, "Infrastructure cluster", configv1.GroupVersion.WithResource("infrastructures"), byName("cluster"),
 		o.OpenShiftConfig, config.Infrastructures(), func(i *configv1.Infrastructure) any {
-			return o.told(observe.Objects{Infrastructure: observe.Found(i)})
+			return o.factsOf(observe.Objects{Infrastructure: observe.Found(i)})
 		})
 	c.network = newCached(o, &c, "Network cluster", configv1.GroupVersion.WithResource("networks"), byName("cluster"),
 		o.OpenShiftConfig, config.Networks(), func(n *configv1.Network) any { return n.Status.ServiceNetwork })
 	c.clusterOperator = newCached(o, &c, "ClusterOperator etcd", configv1.GroupVersion.WithResource("clusteroperators"), byName("etcd"),
 		o.OpenShiftConfig, config.ClusterOperators(), func(op *configv1.ClusterOperator) any {
-			return o.told(observe.Objects{ClusterOperator: observe.Found(op)})
+			return o.factsOf(observe.Objects{ClusterOperator: observe.Found(op)})
 		})
 	c.etcd = newCached(o, &c, "Etcd cluster", operatorv1.GroupVersion.WithResource("etcds"), byName("cluster"),
 		o.OpenShiftOperator, operator.Etcds(), func(e *operatorv1.Etcd) any {
 			// The generation counts changes of all that a person or an observer of configuration writes. The condition
 			// about the external etcd is read for one topology only.
 			dual := &configv1.Infrastructure{Status: configv1.InfrastructureStatus{ControlPlaneTopology: configv1.DualReplicaTopologyMode}}
-			return [...]any{e.Generation, o.told(observe.Objects{Infrastructure: observe.Found(dual), Etcd: observe.Found(e)})}
+			return [...]any{e.Generation, o.factsOf(observe.Objects{Infrastructure: observe.Found(dual), Etcd: observe.Found(e)})}
 		})
 	c.kubeAPIServer = newCached(o, &c, "KubeAPIServer cluster", operatorv1.GroupVersion.WithResource("kubeapiservers"), byName("cluster"),
 		o.OpenShiftOperator, operator.KubeAPIServers(), func(k *operatorv1.KubeAPIServer) any {
@@ -101,19 +101,19 @@ func (o *Observer) newCaches() caches {
 	c.machines = newCached(o, &c, "Machines of the control plane", machinev1beta1.GroupVersion.WithResource("machines"),
 		byLabel("machine.openshift.io/cluster-api-machine-role in (master,arbiter)"),
 		o.OpenShiftMachine, o.OpenShiftMachine.MachineV1beta1().Machines(machineNamespace), func(m *machinev1beta1.Machine) any {
-			return o.told(observe.Objects{Machines: observe.Listed([]machinev1beta1.Machine{*m})})
+			return o.factsOf(observe.Objects{Machines: observe.Listed([]machinev1beta1.Machine{*m})})
 		})
 	for _, label := range nodeLabels {
 		nodes := newCached(o, &c, "Nodes with label "+label, corev1.SchemeGroupVersion.WithResource("nodes"), byLabel(label),
 			o.Kubernetes, core.Nodes(), func(n *corev1.Node) any {
-				return o.told(observe.Objects{Nodes: observe.Listed([]corev1.Node{*n})})
+				return o.factsOf(observe.Objects{Nodes: observe.Listed([]corev1.Node{*n})})
 			})
 		nodes.trim = trimNode
 		c.nodes = append(c.nodes, nodes)
 	}
 	c.bootstrap = newCached(o, &c, "ConfigMap bootstrap", corev1.SchemeGroupVersion.WithResource("configmaps"), byName("bootstrap"),
 		o.Kubernetes, core.ConfigMaps(systemNamespace), func(m *corev1.ConfigMap) any {
-			return o.told(observe.Objects{Bootstrap: observe.Found(m)})
+			return o.factsOf(observe.Objects{Bootstrap: observe.Found(m)})
 		})
 	c.endpoints = newCached(o, &c, "ConfigMap etcd-endpoints", corev1.SchemeGroupVersion.WithResource("configmaps"), byName("etcd-endpoints"),
 		o.Kubernetes, core.ConfigMaps(etcdNamespace), func(m *corev1.ConfigMap) any { return [...]any{m.Data, m.Annotations[bootstrapAddress]} })
@@ -124,11 +124,11 @@ func (o *Observer) newCaches() caches {
 			etcd := &operatorv1.Etcd{Status: operatorv1.EtcdStatus{StaticPodOperatorStatus: operatorv1.StaticPodOperatorStatus{
 				NodeStatuses: []operatorv1.NodeStatus{{NodeName: p.Spec.NodeName}},
 			}}}
-			return o.told(observe.Objects{Etcd: observe.Found(etcd), Nodes: observe.Listed([]corev1.Node{node}), Pods: observe.Listed([]corev1.Pod{*p})})
+			return o.factsOf(observe.Objects{Etcd: observe.Found(etcd), Nodes: observe.Listed([]corev1.Node{node}), Pods: observe.Listed([]corev1.Pod{*p})})
 		})
 	c.budget = newCached(o, &c, "PodDisruptionBudget etcd-guard-pdb", policyv1.SchemeGroupVersion.WithResource("poddisruptionbudgets"), byName("etcd-guard-pdb"),
 		o.Kubernetes, o.Kubernetes.PolicyV1().PodDisruptionBudgets(etcdNamespace), func(b *policyv1.PodDisruptionBudget) any {
-			return o.told(observe.Objects{Budget: observe.Found(b)})
+			return o.factsOf(observe.Objects{Budget: observe.Found(b)})
 		})
 	c.clusterVersion.steady, c.infrastructure.steady, c.network.steady, c.clusterOperator.steady = true, true, true, true
 	c.kubeAPIServer.steady, c.controlPlaneMachineSet.steady, c.bootstrap.steady = true, true, true
@@ -142,8 +142,8 @@ func (o *Observer) newCaches() caches {
 	return c
 }
 
-// told is what objects alone tell.
-func (o *Observer) told(objects observe.Objects) any {
+// factsOf is what objects alone tell.
+func (o *Observer) factsOf(objects observe.Objects) any {
 	facts, problems := observe.Snapshot(
 		observe.Pass{Objects: objects, OperatorVersion: o.OperatorVersion, GuardOutdated: o.GuardOutdated}, observe.ElapsedMemory())
 	texts := make([]string, len(problems))

@@ -50,8 +50,8 @@ type controller struct {
 	*pass.Operator
 	ask   Ask
 	asked time.Time
-	// told is what each node told last.
-	told map[facts.NodeName]backup.Status
+	// reported is what each node told last.
+	reported map[facts.NodeName]backup.Status
 	// current is the condition that names the last good backup of each node.
 	current operatorv1.OperatorCondition
 	// space is what the host with the newest backup says of the database, if that fills up.
@@ -60,7 +60,7 @@ type controller struct {
 
 // New returns the controller.
 func New(o *pass.Operator, ask Ask) pass.Controller {
-	c := &controller{Operator: o, ask: ask, told: map[facts.NodeName]backup.Status{}}
+	c := &controller{Operator: o, ask: ask, reported: map[facts.NodeName]backup.Status{}}
 	c.current = operatorv1.OperatorCondition{Type: current, Status: operatorv1.ConditionUnknown, Reason: "NotRead"}
 	return pass.Controller{Name: Name, Act: c.act, Conditions: func(_ *pass.Pass, due, _ []pass.Line) []operatorv1.OperatorCondition {
 		return []operatorv1.OperatorCondition{pass.Condition(degraded, due), c.current, pass.Condition(fillsUp, c.space)}
@@ -86,7 +86,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	var lines []string
 	var last time.Time
 	for _, node := range nodes {
-		status, known := c.told[node]
+		status, known := c.reported[node]
 		if !known {
 			continue
 		}
@@ -97,8 +97,8 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 		}
 		if newest.After(last) {
 			last, c.space = newest, nil
-			if told := status.Space; told.Reason != "" {
-				c.space = []pass.Line{{Reason: string(told.Reason), Text: told.Message + " (to unblock: " + told.Remedy + ")"}}
+			if reported := status.Space; reported.Reason != "" {
+				c.space = []pass.Line{{Reason: string(reported.Reason), Text: reported.Message + " (to unblock: " + reported.Remedy + ")"}}
 			}
 		}
 		if status.Trial.Proved != "" {
@@ -124,7 +124,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 
 // askAll asks all hosts at the same time. Of one that does not answer, what it told before counts, until that is too old.
 func (c *controller) askAll(ctx context.Context, hosts map[facts.NodeName]string) {
-	told := map[facts.NodeName]backup.Status{}
+	reported := map[facts.NodeName]backup.Status{}
 	var mu sync.Mutex
 	var asking sync.WaitGroup
 	for node, address := range hosts {
@@ -132,12 +132,12 @@ func (c *controller) askAll(ctx context.Context, hosts map[facts.NodeName]string
 			status, err := c.ask(ctx, address)
 			mu.Lock()
 			defer mu.Unlock()
-			before, known := c.told[node]
+			before, known := c.reported[node]
 			switch {
 			case err == nil:
-				told[node] = status
+				reported[node] = status
 			case known:
-				told[node] = before
+				reported[node] = before
 			}
 			if err != nil {
 				klog.FromContext(ctx).V(2).Info("a host does not tell of its backups", "node", node, "reason", err.Error())
@@ -145,17 +145,17 @@ func (c *controller) askAll(ctx context.Context, hosts map[facts.NodeName]string
 		})
 	}
 	asking.Wait()
-	c.told = told
+	c.reported = reported
 }
 
 // findings are what a host waits for, in its own words.
 func findings(node string, status *backup.Status) (lines []pass.Line) {
-	for _, told := range []backup.Told{status.Told, status.Trial.Told} {
+	for _, reported := range []backup.Outcome{status.Outcome, status.Trial.Outcome} {
 		// Whatever never is Degraded goes on by itself, or somebody else tells of it.
-		if entry, _ := reason.Lookup(told.Reason); entry.DegradedAfter > 0 {
+		if entry, _ := reason.Lookup(reported.Reason); entry.DegradedAfter > 0 {
 			lines = append(lines, pass.Line{
-				Reason: string(told.Reason), Text: fmt.Sprintf("node %s: %s (to unblock: %s)", node, told.Message, told.Remedy),
-				About: reason.Finding{Reason: told.Reason, Subject: node},
+				Reason: string(reported.Reason), Text: fmt.Sprintf("node %s: %s (to unblock: %s)", node, reported.Message, reported.Remedy),
+				About: reason.Finding{Reason: reported.Reason, Subject: node},
 			})
 		}
 	}

@@ -24,14 +24,14 @@ type harness struct {
 	etcd   *passtest.EtcdResource
 	source passtest.Source
 	sync   func() error
-	// told is what each host answers, by its address; nil for no answer. asked is how often one was asked.
-	told  map[string]*backup.Status
-	asked int
+	// reported is what each host answers, by its address; nil for no answer. asked is how often one was asked.
+	reported map[string]*backup.Status
+	asked    int
 }
 
 func newHarness(t *testing.T) *harness {
 	h := &harness{
-		T: t, clock: clocktesting.NewFakePassiveClock(factstest.Epoch), etcd: passtest.NewEtcdResource(operatorv1.Managed), told: map[string]*backup.Status{},
+		T: t, clock: clocktesting.NewFakePassiveClock(factstest.Epoch), etcd: passtest.NewEtcdResource(operatorv1.Managed), reported: map[string]*backup.Status{},
 	}
 	operator := &pass.Operator{Source: &h.source, Client: h.etcd, Recorder: events.NewInMemoryRecorder("test", h.clock), Clock: h.clock}
 	answers := make(chan struct{}, 1)
@@ -39,10 +39,10 @@ func newHarness(t *testing.T) *harness {
 		answers <- struct{}{}
 		defer func() { <-answers }()
 		h.asked++
-		if h.told[address] == nil {
+		if h.reported[address] == nil {
 			return backup.Status{}, errors.New("connection refused")
 		}
-		return *h.told[address], nil
+		return *h.reported[address], nil
 	}))
 	h.sync = func() error { return act(t.Context(), nil) }
 	return h
@@ -54,9 +54,9 @@ func (h *harness) after(d time.Duration, well ...factstest.Host) {
 	h.clock.SetTime(h.clock.Now().Add(d))
 	now := h.clock.Now()
 	for _, host := range well {
-		h.told[host.Address().String()] = &backup.Status{
-			Newest: &backup.Manifest{Name: now.Format("15_04"), Time: now}, Told: backup.Told{Reason: reason.BackupsCurrent},
-			Trial: backup.Trial{Proved: "of-the-night", Told: backup.Told{Reason: reason.TrialsCurrent}},
+		h.reported[host.Address().String()] = &backup.Status{
+			Newest: &backup.Manifest{Name: now.Format("15_04"), Time: now}, Outcome: backup.Outcome{Reason: reason.BackupsCurrent},
+			Trial: backup.Trial{Proved: "of-the-night", Outcome: backup.Outcome{Reason: reason.TrialsCurrent}},
 		}
 	}
 	var p pass.Pass
@@ -99,10 +99,10 @@ func TestAConditionNamesTheLastGoodBackupOfEachNode(t *testing.T) {
 func TestWhatAHostWaitsForIsDegradedAfterAWhile(t *testing.T) {
 	h := newHarness(t)
 	h.after(0, a, b, c)
-	waits := *h.told[b.Address().String()]
-	waits.Told = backup.Told{Reason: reason.BackupWaitsForRoom, Message: "the disk is full", Remedy: "free space"}
+	waits := *h.reported[b.Address().String()]
+	waits.Outcome = backup.Outcome{Reason: reason.BackupWaitsForRoom, Message: "the disk is full", Remedy: "free space"}
 	for hour := range 4 {
-		h.told[b.Address().String()] = &waits
+		h.reported[b.Address().String()] = &waits
 		waits.Newest = &backup.Manifest{Time: h.clock.Now().Add(time.Hour)}
 		h.after(time.Hour, a, c)
 		h.want(current, operatorv1.ConditionFalse, reason.BackupWaitsForRoom)
@@ -120,9 +120,9 @@ func TestTheHostWithTheNewestBackupSaysWhetherTheDatabaseFillsUp(t *testing.T) {
 	h.want(fillsUp, operatorv1.ConditionFalse, "")
 	for _, host := range []factstest.Host{b, c} {
 		h.clock.SetTime(h.clock.Now().Add(time.Minute))
-		h.told[host.Address().String()] = &backup.Status{
+		h.reported[host.Address().String()] = &backup.Status{
 			Newest: &backup.Manifest{Time: h.clock.Now()},
-			Space:  backup.Told{Reason: reason.DatabaseFillsUp, Message: "full, says " + string(host.Node()), Remedy: "delete"},
+			Space:  backup.Outcome{Reason: reason.DatabaseFillsUp, Message: "full, says " + string(host.Node()), Remedy: "delete"},
 		}
 	}
 	h.after(pace)
@@ -135,7 +135,7 @@ func TestTheHostWithTheNewestBackupSaysWhetherTheDatabaseFillsUp(t *testing.T) {
 func TestAHostThatSaysNothingIsDegradedWhenThreeBackupsAreMissing(t *testing.T) {
 	h := newHarness(t)
 	h.after(0, a, b, c)
-	h.told[c.Address().String()] = nil
+	h.reported[c.Address().String()] = nil
 	h.after(2*time.Hour, a, b)
 	h.want(current, operatorv1.ConditionTrue, "")
 	h.after(time.Minute, a, b)

@@ -113,7 +113,7 @@ func (c *requests) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 			err = c.delete(ctx, b)
 		}
 		if err == nil {
-			err = c.tell(ctx, b, step, pass.Sentence(finding))
+			err = c.setConditions(ctx, b, step, pass.Sentence(finding))
 		}
 		r.Fail(err)
 		r.Next = c.Clock.Now().Add(again)
@@ -231,8 +231,8 @@ func (c *requests) delete(ctx context.Context, b *operatorv1alpha1.EtcdBackup) e
 	return nil
 }
 
-// tell writes the conditions, unless they say the same already.
-func (c *requests) tell(ctx context.Context, b *operatorv1alpha1.EtcdBackup, step decide.Step, message string) error {
+// setConditions writes the conditions, unless they say the same already.
+func (c *requests) setConditions(ctx context.Context, b *operatorv1alpha1.EtcdBackup, step decide.Step, message string) error {
 	now := operatorv1alpha1.BackupPending
 	switch step {
 	case decide.Complete:

@@ -30,7 +30,7 @@ const (
 // certificate there, under the same names.
 var deployedAPIServers = []string{"openshift-apiserver", "openshift-oauth-apiserver"}
 
-func (r *reconciler) lookAtAPIServers(ctx context.Context, j *judged, p *pass.Pass) {
+func (r *reconciler) readAPIServers(ctx context.Context, j *judged, p *pass.Pass) {
 	if !p.Objects.KubeAPIServer.Exists.Holds() {
 		return
 	}

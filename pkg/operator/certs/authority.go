@@ -120,9 +120,9 @@ func (r *reconciler) judge(ctx context.Context, a *authority, p *pass.Pass) *jud
 		}
 	}
 	j.Decision = certificates.Decide(j.facts)
-	r.soon = r.soon || j.Look || !j.facts.Installed.Holds()
-	if j.Look || r.unseen(a, p) {
-		r.look(ctx, j, p)
+	r.soon = r.soon || j.NeedsProbe || !j.facts.Installed.Holds()
+	if j.NeedsProbe || r.unseen(a, p) {
+		r.probe(ctx, j, p)
 		j.Decision = certificates.Decide(j.facts)
 	}
 	return j

@@ -30,8 +30,8 @@ const (
 
 	namespace = "openshift-etcd"
 
-	// lookAgain is how long a copy in another namespace may be lost: nobody watches those.
-	lookAgain = 5 * time.Minute
+	// probeAgain is how long a copy in another namespace may be lost: nobody watches those.
+	probeAgain = 5 * time.Minute
 	// limit bounds a look with all that it writes.
 	limit = time.Minute
 )
@@ -106,7 +106,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 		c.until = now.Add(pass.Busy)
 		r.Next = c.until
 	default:
-		c.until = now.Add(lookAgain)
+		c.until = now.Add(probeAgain)
 	}
 	r.Progress = r.Findings
 	c.leaves, c.result = leaves, r.Result

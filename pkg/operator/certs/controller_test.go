@@ -203,7 +203,7 @@ func TestWhatChangesWhat(t *testing.T) {
 			for key, text := range b.bundle(allBundles) {
 				trusted[key] += text
 			}
-			if diff := cmp.Diff(test.want, b.look(test.edits...)); diff != "" {
+			if diff := cmp.Diff(test.want, b.probe(test.edits...)); diff != "" {
 				t.Errorf("writes (-want +got):\n%s", diff)
 			}
 			why := string(test.why)
@@ -221,7 +221,7 @@ func TestWhatChangesWhat(t *testing.T) {
 			if ends := certificateIn(b.secret("etcd-serving-node-a")).NotAfter; ends.Before(b.clock.Now().Add(certificates.RenewBefore)) {
 				t.Errorf("a certificate ends on %s", ends)
 			}
-			if again := b.look(test.edits...); len(again) > 0 {
+			if again := b.probe(test.edits...); len(again) > 0 {
 				t.Errorf("writes again: %v", again)
 			}
 		})
@@ -275,7 +275,7 @@ func TestASignerWithoutAnyAnnotationIsAdopted(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.store(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "etcd-ca-bundle"}, Data: map[string]string{bundleKey: string(text)}})
-	if wrote := b.look(); slices.Contains(wrote, "update openshift-etcd/etcd-ca-bundle") {
+	if wrote := b.probe(); slices.Contains(wrote, "update openshift-etcd/etcd-ca-bundle") {
 		t.Errorf("the bundle was written: %v", wrote)
 	}
 	for _, name := range []string{"etcd-signer", "etcd-signer-in-use"} {
@@ -292,22 +292,22 @@ func TestASignerWithoutAnyAnnotationIsAdopted(t *testing.T) {
 		t.Error("members trust something else")
 	}
 	// API servers get the bundle after their certificate.
-	b.look()
-	if again := b.look(); len(again) > 0 {
+	b.probe()
+	if again := b.probe(); len(again) > 0 {
 		t.Errorf("writes again: %v", again)
 	}
 }
 
 func TestNothingIsIssuedOrDroppedByAWrongClock(t *testing.T) {
 	b := newBench(t, running(t)...)
-	b.look(world.NodeGone(world.C))
+	b.probe(world.NodeGone(world.C))
 	b.drop("etcd-client", "etcd-peer-node-a")
 	b.clock.SetTime(epoch.AddDate(10, 0, 0))
 	if wrote := b.lookBy(epoch, world.NodeGone(world.C)); len(wrote) > 0 || b.degraded() != string(reason.ClocksDisagree) {
 		t.Errorf("%s: %v", b.degraded(), wrote)
 	}
 	// Now the clocks of all hosts are wrong.
-	if b.look(); b.degraded() != string(reason.SignerNotValid) {
+	if b.probe(); b.degraded() != string(reason.SignerNotValid) {
 		t.Errorf("degraded: %s", b.degraded())
 	}
 	if _, err := b.CoreV1().Secrets(namespace).Get(t.Context(), "etcd-client", metav1.GetOptions{}); err == nil {
@@ -318,7 +318,7 @@ func TestNothingIsIssuedOrDroppedByAWrongClock(t *testing.T) {
 func TestTheFirstSignerIsMadeOnceOnly(t *testing.T) {
 	bootstrapping := world.Facts(func(s *facts.Snapshot) { s.BootstrapComplete = facts.False })
 	b := newBench(t)
-	if wrote := b.look(bootstrapping); len(wrote) > 0 {
+	if wrote := b.probe(bootstrapping); len(wrote) > 0 {
 		t.Errorf("while the installer may bring a signer: %v", wrote)
 	}
 	// Only one that takes long is worth a condition.
@@ -333,8 +333,8 @@ func TestTheFirstSignerIsMadeOnceOnly(t *testing.T) {
 			b.replace(name, otherSigner("theirs", epoch))
 		}
 	}
-	b.look()
-	b.look()
+	b.probe()
+	b.probe()
 	if got := certificateIn(b.secret("etcd-signer")).Subject.CommonName; got != "theirs" {
 		t.Errorf("signer %s replaced that of another operator", got)
 	}
@@ -353,7 +353,7 @@ func TestABundleSurvivesSomebodyWhoIsAlwaysFaster(t *testing.T) {
 				b.spoil(name, text)
 			}
 		}
-		if wrote := b.look(); len(wrote) > 0 {
+		if wrote := b.probe(); len(wrote) > 0 {
 			t.Errorf("%q: %v", text, wrote)
 		}
 		if !sameCAs(b.bundle(allBundles)["server-ca-bundle.crt"], known) {
@@ -361,7 +361,7 @@ func TestABundleSurvivesSomebodyWhoIsAlwaysFaster(t *testing.T) {
 		}
 	}
 	b.meanwhile = nil
-	b.look()
+	b.probe()
 	if got := parse(b.bundle("etcd-ca-bundle")[bundleKey]); len(got) != 2 {
 		t.Errorf("%d CAs, want the old and the new one", len(got))
 	}
@@ -374,7 +374,7 @@ func TestCertificatesOfANodeGoThreeDaysAfterIt(t *testing.T) {
 	gone := append(slices.Clone(present), world.NodeGone(world.C))
 	at := func(hours int, edits []world.Edit) []string {
 		b.clock.SetTime(epoch.Add(time.Duration(hours) * time.Hour))
-		return b.look(edits...)
+		return b.probe(edits...)
 	}
 	at(0, present)
 	at(0, gone)
@@ -406,7 +406,7 @@ func TestCertificatesOfANodeGoThreeDaysAfterIt(t *testing.T) {
 func TestNothingIsWrittenWhileUnmanaged(t *testing.T) {
 	b := newBench(t)
 	b.etcd.SetLive(operatorv1.Unmanaged)
-	if wrote := b.look(); len(wrote) > 0 {
+	if wrote := b.probe(); len(wrote) > 0 {
 		t.Errorf("writes: %v", wrote)
 	}
 }
@@ -441,7 +441,7 @@ func TestADeletedSecretWakesTheOperatorAndNothingElseIsRead(t *testing.T) {
 		synctest.Wait()
 		act(ctx, &p)
 		b.ClearActions()
-		b.clock.SetTime(epoch.Add(lookAgain))
+		b.clock.SetTime(epoch.Add(probeAgain))
 		if act(ctx, &p); len(b.Actions()) == 0 {
 			t.Error("copies are never looked at")
 		}

@@ -77,7 +77,7 @@ func newBenchNow(t *testing.T) *bench {
 func TestTheFormerOperatorAdoptsEverything(t *testing.T) {
 	b := newBenchNow(t)
 	b.replace("etcd-metric-signer", otherSigner("lab", b.clock.Now()))
-	b.look()
+	b.probe()
 	b.wrote = nil
 	former(b)
 	if len(b.wrote) > 0 {
@@ -127,7 +127,7 @@ func TestWhatTheFormerOperatorStoredIsAdopted(t *testing.T) {
 	former(b)
 	aggregate(b)
 	want := []string{"create openshift-etcd/etcd-metric-signer-in-use", "create openshift-etcd/etcd-signer-in-use"}
-	if diff := cmp.Diff(want, b.look()); diff != "" {
+	if diff := cmp.Diff(want, b.probe()); diff != "" {
 		t.Errorf("writes (-want +got):\n%s", diff)
 	}
 }

@@ -36,7 +36,7 @@ func TestNothingIsIssuedAnewAfterAnInstallation(t *testing.T) {
 		b := newBench(t, objects...)
 		bootstrap := world.Facts(func(s *facts.Snapshot) { s.BootstrapComplete = complete })
 		alone := world.Facts(func(s *facts.Snapshot) { s.Nodes = s.Nodes[:1] })
-		if wrote := here(b.look(bootstrap, alone)); len(wrote) > 0 {
+		if wrote := here(b.probe(bootstrap, alone)); len(wrote) > 0 {
 			t.Errorf("bootstrap complete: %s: on the only node: %v", complete, wrote)
 		}
 		// With a bootstrap host, the nodes are others.
@@ -45,7 +45,7 @@ func TestNothingIsIssuedAnewAfterAnInstallation(t *testing.T) {
 			"update openshift-etcd/etcd-all-certs",
 		}
 		another := world.Facts(func(s *facts.Snapshot) { s.Nodes = s.Nodes[:2] })
-		if diff := cmp.Diff(want, here(b.look(bootstrap, another))); diff != "" {
+		if diff := cmp.Diff(want, here(b.probe(bootstrap, another))); diff != "" {
 			t.Errorf("bootstrap complete: %s: with another node (-want +got):\n%s", complete, diff)
 		}
 		if err := certificateIn(b.secret("etcd-peer-node-b")).CheckSignatureFrom(certificateIn(b.secret("etcd-signer"))); err != nil {

@@ -15,7 +15,7 @@ func (b *bench) rest(writes int) (revisions int) {
 	before := b.latest.etcd
 	for range 150 {
 		b.left = writes
-		wrote := b.look()
+		wrote := b.probe()
 		b.left = -1
 		b.check()
 		b.follow()
@@ -100,7 +100,7 @@ func TestSomebodyAsksForANewSignerAndSaysWhy(t *testing.T) {
 	secret := b.secret("etcd-signer")
 	secret.Annotations[askAnnotation] = "its key was on a lost laptop"
 	b.store(secret)
-	b.look()
+	b.probe()
 	if got := b.etcd.Condition(Name + "Progressing"); !strings.Contains(got.Message, "its key was on a lost laptop") {
 		t.Errorf("progressing: %s", got.Message)
 	}
@@ -114,7 +114,7 @@ func TestSomebodyAsksForANewSignerAndSaysWhy(t *testing.T) {
 func TestSignersAreRenewedByThemselves(t *testing.T) {
 	b := newBench(t, running(t)...)
 	b.clock.SetTime(epoch.AddDate(3, 10, 0))
-	if wrote := b.look(); len(wrote) > 0 {
+	if wrote := b.probe(); len(wrote) > 0 {
 		t.Errorf("too early: %v", wrote)
 	}
 	b.clock.SetTime(epoch.AddDate(4, 0, 0))
@@ -132,13 +132,13 @@ func TestANodeThatComesMeanwhileGetsWhatEverybodyTrusts(t *testing.T) {
 	b := newBench(t, running(t)...)
 	former := certificateIn(b.secret("etcd-signer"))
 	b.drop("etcd-signer")
-	b.look()
+	b.probe()
 	b.follow()
 	want := []string{
 		"create openshift-etcd/etcd-peer-node-d", "create openshift-etcd/etcd-serving-metrics-node-d",
 		"create openshift-etcd/etcd-serving-node-d", "update openshift-etcd/etcd-all-certs",
 	}
-	if wrote := b.look(world.NewNode(world.D)); !slices.Equal(wrote, want) {
+	if wrote := b.probe(world.NewNode(world.D)); !slices.Equal(wrote, want) {
 		t.Errorf("wrote %v", wrote)
 	}
 	if certificateIn(b.secret("etcd-peer-node-d")).CheckSignatureFrom(former) != nil {
@@ -149,8 +149,8 @@ func TestANodeThatComesMeanwhileGetsWhatEverybodyTrusts(t *testing.T) {
 func TestANodeWaitsForTheBundleIfBothSignersAreLost(t *testing.T) {
 	b := newBench(t, running(t)...)
 	b.drop("etcd-signer", "etcd-signer-in-use", "etcd-peer-node-c")
-	b.look()
-	if b.follow(); len(b.look()) > 0 {
+	b.probe()
+	if b.follow(); len(b.probe()) > 0 {
 		t.Errorf("wrote %v", b.wrote)
 	}
 	if got := b.etcd.Condition(Name + "Progressing"); !strings.Contains(got.Message, "etcd on node node-b") || !strings.Contains(got.Message, "etcd-peer-node-c") {

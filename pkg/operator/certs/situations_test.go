@@ -26,7 +26,7 @@ func TestNoRequestForACertificateIsForgotten(t *testing.T) {
 		secret.Annotations[certrotation.CertificateNotAfterAnnotation] = secret.Annotations[certrotation.CertificateNotBeforeAnnotation]
 		b.store(secret)
 	}
-	b.look()
+	b.probe()
 	for name, secret := range former {
 		stored := b.secret(name)
 		if certificateIn(stored).Equal(certificateIn(secret)) && stored.Annotations[certrotation.CertificateNotAfterAnnotation] == secret.Annotations[certrotation.CertificateNotAfterAnnotation] {
@@ -44,9 +44,9 @@ func TestASignerWhoseSecretIsMadeAnewStaysWhenTheOperatorIsKilled(t *testing.T) 
 	secret.Type, secret.UID = "SecretTypeTLS", ""
 	b.store(secret)
 	b.left = 1
-	b.look()
+	b.probe()
 	b.left = -1
-	if wrote := b.look(); !certificateIn(b.secret("etcd-signer")).Equal(former) {
+	if wrote := b.probe(); !certificateIn(b.secret("etcd-signer")).Equal(former) {
 		t.Errorf("there is another signer: %v", wrote)
 	}
 }
@@ -55,11 +55,11 @@ func TestASignerWhoseSecretIsMadeAnewStaysWhenTheOperatorIsKilled(t *testing.T) 
 func TestTheBundleOfAPIServersComesBackWhileMembersAreWaitedFor(t *testing.T) {
 	b := newBench(t, running(t)...)
 	b.drop("etcd-signer")
-	b.look()
+	b.probe()
 	if err := b.Tracker().Delete(corev1.SchemeGroupVersion.WithResource("configmaps"), configNamespace, "etcd-serving-ca"); err != nil {
 		t.Fatal(err)
 	}
-	b.look()
+	b.probe()
 	if _, err := b.CoreV1().ConfigMaps(configNamespace).Get(t.Context(), "etcd-serving-ca", metav1.GetOptions{}); err != nil {
 		t.Errorf("%v; progressing: %s; degraded: %s", err, b.etcd.Condition(Name+"Progressing").Message, b.degraded())
 	}
@@ -68,7 +68,7 @@ func TestTheBundleOfAPIServersComesBackWhileMembersAreWaitedFor(t *testing.T) {
 // All nodes get a second address, as when a cluster becomes dual stack.
 func TestNodesWithANewAddressGetCertificatesOneAfterTheOther(t *testing.T) {
 	b := newBench(t, running(t)...)
-	wrote := b.look(world.Facts(func(s *facts.Snapshot) {
+	wrote := b.probe(world.Facts(func(s *facts.Snapshot) {
 		for i := range s.Nodes {
 			s.Nodes[i].Addresses = append(slices.Clone(s.Nodes[i].Addresses), netip.AddrFrom16([16]byte{0: 0xfd, 15: byte(i + 1)}))
 		}
@@ -86,7 +86,7 @@ func TestNodesWithANewAddressGetCertificatesOneAfterTheOther(t *testing.T) {
 
 func TestTwoNodesDoNotShareASecret(t *testing.T) {
 	b := newBench(t, running(t)...)
-	wrote := b.look(world.Facts(func(s *facts.Snapshot) {
+	wrote := b.probe(world.Facts(func(s *facts.Snapshot) {
 		other := s.Nodes[1]
 		other.Name = "metrics-node-a"
 		s.Nodes = append(s.Nodes, other)
@@ -105,11 +105,11 @@ func TestThePeerCertificateIsPresentedBeforeTheNextNodeGetsOne(t *testing.T) {
 		b.store(secret)
 	}
 	ask("etcd-peer-node-a")
-	if wrote := b.look(); !slices.Contains(wrote, "update openshift-etcd/etcd-peer-node-a") {
+	if wrote := b.probe(); !slices.Contains(wrote, "update openshift-etcd/etcd-peer-node-a") {
 		t.Fatalf("wrote %v", wrote)
 	}
 	ask("etcd-peer-node-b")
-	if b.look(); !certificateIn(b.secret("etcd-peer-node-b")).Equal(b.others["node-b"].served["etcd-peer-node-b"]) {
+	if b.probe(); !certificateIn(b.secret("etcd-peer-node-b")).Equal(b.others["node-b"].served["etcd-peer-node-b"]) {
 		t.Error("node-b gets a peer certificate while node-a still presents its old one")
 	}
 }
@@ -143,7 +143,7 @@ func TestTheCAOfAPeerCertificateThatIsStillPresentedStays(t *testing.T) {
 	b.others["node-a"].served["etcd-peer-node-a"] = parse(string(data[corev1.TLSCertKey]))[0]
 	b.check()
 	b.drop("etcd-signer")
-	b.look()
+	b.probe()
 	b.makeRevisions()
 	b.startEtcd("node-b")
 	b.check()

@@ -69,7 +69,7 @@ func TestTheOperatorGoesOnFromWhatHostsDidWhenTheyWokeUp(t *testing.T) {
 			b := newBench(t, running(t)...)
 			b.silent = test.silent
 			b.clock.SetTime(epoch.AddDate(6, 0, 0))
-			if wrote := b.look(); len(wrote) > 0 {
+			if wrote := b.probe(); len(wrote) > 0 {
 				t.Errorf("no host woke up, and it wrote %v", wrote)
 			}
 			b.wakeUp(slices.Collect(maps.Keys(b.others))...)

@@ -241,8 +241,8 @@ func (b *bench) restart() {
 	b.sync = func() error { return sync(b.Context(), factory.NewSyncContext(Name, o.Recorder)) }
 }
 
-// look lets the controller look at a cluster, whose kubelets told the time a minute ago, and returns what it wrote.
-func (b *bench) look(edits ...world.Edit) []string {
+// probe lets the controller look at a cluster, whose kubelets told the time a minute ago, and returns what it wrote.
+func (b *bench) probe(edits ...world.Edit) []string {
 	b.Helper()
 	return b.lookBy(b.clock.Now().Add(-time.Minute), edits...)
 }
@@ -338,9 +338,9 @@ func running(t *testing.T) []runtime.Object {
 	t.Helper()
 	making.Do(func() {
 		b := newBench(t)
-		b.look()
+		b.probe()
 		// API servers get the bundle after their certificate.
-		b.look()
+		b.probe()
 		made = b.stored()
 	})
 	return made

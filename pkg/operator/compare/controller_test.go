@@ -117,7 +117,7 @@ func (s *scene) pass() reason.Reason {
 		}
 	}
 	seen.Leader = list.Members[0].ID
-	s.work.Tell(&seen)
+	s.work.AddFacts(&seen)
 	d := decide.About(seen)
 	p := pass.Pass{Decisions: d, Etcd: etcd}
 	if s.upgrading {

@@ -48,8 +48,8 @@ func NewWork(c clock.PassiveClock, configMaps corelisters.ConfigMapNamespaceList
 	return &Work{clock: c, configMaps: configMaps, pods: pods}
 }
 
-// Tell adds to a Snapshot what is known.
-func (w *Work) Tell(s *facts.Snapshot) {
+// AddFacts adds to a Snapshot what is known.
+func (w *Work) AddFacts(s *facts.Snapshot) {
 	latest := w.imageIn(s.LatestRevision)
 	for i := range s.NodeStatuses {
 		n := &s.NodeStatuses[i]
@@ -144,8 +144,8 @@ func (w *Work) end(s *facts.Snapshot, deviation string, err error) {
 	w.comparedState, w.compared, w.at, w.deviation = runningIn(s), healthyVoters(s), w.clock.Now(), deviation
 }
 
-// told is what people should know, and when the next pass must begin at the latest.
-func (w *Work) told(s *facts.Snapshot, step reason.Finding) (all []reason.Finding, next time.Time) {
+// findings is what people should know, and when the next pass must begin at the latest.
+func (w *Work) findings(s *facts.Snapshot, step reason.Finding) (all []reason.Finding, next time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {

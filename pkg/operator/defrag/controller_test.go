@@ -82,7 +82,7 @@ func run(t *testing.T, name string, test func(*scene)) {
 				if s.live != nil {
 					s.live(&now.Snapshot)
 				}
-				s.work.Tell(&now.Snapshot)
+				s.work.AddFacts(&now.Snapshot)
 				now.Decisions = decide.About(now.Snapshot)
 				return &now
 			}
@@ -116,7 +116,7 @@ func (s *scene) pass() {
 		seen.Machines[i].NodeRef = facts.NodeName(m.Name)
 		of.Fragmented = facts.Known(facts.IsFragmented(of.DatabaseBytes, probes[i].Status.DatabaseUsed))
 	}
-	s.work.Tell(&seen)
+	s.work.AddFacts(&seen)
 	s.source.Publish(pass.Pass{Decisions: decide.About(seen), Endpoints: s.etcd.Endpoints()})
 	if err := s.act(s.Context(), s.context); err != nil {
 		s.Error(err)
@@ -168,7 +168,7 @@ func TestDefragmentation(t *testing.T) {
 		s.condition("Progressing", operatorv1.ConditionTrue, reason.Defragmenting)
 		s.pass()
 		during := factstest.New(factstest.Facts(func(f *facts.Snapshot) { f.ObservedAt = time.Now() }))
-		s.work.Tell(&during)
+		s.work.AddFacts(&during)
 		if len(s.sent) != 1 || during.Defragmenting != s.sent[0] {
 			s.Errorf("defragmented %v, and others know of %s", s.sent, during.Defragmenting)
 		}
@@ -176,11 +176,11 @@ func TestDefragmentation(t *testing.T) {
 		if during.Defragmenting = 0; len(s.sent) != 1 {
 			s.Fatalf("defragmented %v", s.sent)
 		}
-		if s.work.Tell(&during); during.Defragmenting != s.sent[0] || s.work.begin(1, during.ObservedAt) {
+		if s.work.AddFacts(&during); during.Defragmenting != s.sent[0] || s.work.begin(1, during.ObservedAt) {
 			s.Error("a pass that saw the member before it was away takes it for present")
 		}
 		during.ObservedAt, during.Defragmenting = time.Now(), 0
-		if s.work.Tell(&during); during.Defragmenting != 0 {
+		if s.work.AddFacts(&during); during.Defragmenting != 0 {
 			s.Error("it is never over")
 		}
 	})
@@ -235,7 +235,7 @@ func TestDefragmentation(t *testing.T) {
 				s.Errorf("defragmented %v", s.sent)
 			}
 			var f facts.Snapshot
-			if s.work.Tell(&f); f.Defragmenting != 0 {
+			if s.work.AddFacts(&f); f.Defragmenting != 0 {
 				s.Error("the member is not given back")
 			}
 			if name == "people have switched it off" {

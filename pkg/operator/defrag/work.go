@@ -38,8 +38,8 @@ func NewWork(c clock.PassiveClock) *Work {
 	return &Work{clock: c, rests: map[facts.MemberID]time.Time{}}
 }
 
-// Tell adds to a Snapshot what is remembered.
-func (w *Work) Tell(s *facts.Snapshot) {
+// AddFacts adds to a Snapshot what is remembered.
+func (w *Work) AddFacts(s *facts.Snapshot) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	s.MayDefragment = w.allowed

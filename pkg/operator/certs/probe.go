@@ -48,19 +48,19 @@ func (r *reconciler) leafIn(name string) *x509.Certificate {
 	return nil
 }
 
-// look finds out whom members and API servers trust, and what members serve.
-func (r *reconciler) look(ctx context.Context, j *judged, p *pass.Pass) {
-	j.facts.Looked = true
-	r.lookAtMembers(ctx, j, p)
+// probe finds out whom members and API servers trust, and what members serve.
+func (r *reconciler) probe(ctx context.Context, j *judged, p *pass.Pass) {
+	j.facts.Probed = true
+	r.probeMembers(ctx, j, p)
 	if j.authority == &server {
-		r.lookAtAPIServers(ctx, j, p)
+		r.readAPIServers(ctx, j, p)
 	} else {
 		// They do not read metrics.
 		j.facts.APIServerList = facts.True
 	}
 }
 
-func (r *reconciler) lookAtMembers(ctx context.Context, j *judged, p *pass.Pass) {
+func (r *reconciler) probeMembers(ctx context.Context, j *judged, p *pass.Pass) {
 	view := facts.NewView(&p.Snapshot)
 	j.facts.MemberList = p.Snapshot.MemberList
 	hosts := map[facts.NodeName]bool{}

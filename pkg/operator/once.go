@@ -13,12 +13,12 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
 )
 
-// lookLimit bounds Look.
-const lookLimit = 30 * time.Second
+// observeLimit bounds Look.
+const observeLimit = 30 * time.Second
 
-// Look observes a cluster once, as the operator does, and writes nothing. It needs the files of the operator's pod.
-func Look(ctx context.Context, config *rest.Config) (observe.Observation, error) {
-	ctx, cancel := context.WithTimeout(ctx, lookLimit)
+// ObserveOnce observes a cluster once, as the operator does, and writes nothing. It needs the files of the operator's pod.
+func ObserveOnce(ctx context.Context, config *rest.Config) (observe.Observation, error) {
+	ctx, cancel := context.WithTimeout(ctx, observeLimit)
 	defer cancel()
 	c, err := newClients(&controllercmd.ControllerContext{KubeConfig: config, ProtoKubeConfig: config, Clock: clock.RealClock{}})
 	if err != nil {

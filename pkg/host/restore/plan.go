@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// tellLoss says what the restored data lack. Each change raises the revision by one.
-func (r *restoring) tellLoss() {
+// printLoss says what the restored data lack. Each change raises the revision by one.
+func (r *restoring) printLoss() {
 	newest := max(r.newest, r.contents.Revision)
 	if lost := newest - r.contents.Revision; lost < margin {
 		fmt.Fprintf(r.Out, "At most %d changes are lost: the newest revision that a host remembers is %d.", lost, newest)
@@ -23,8 +23,8 @@ func (r *restoring) tellLoss() {
 	fmt.Fprintln(r.Out)
 }
 
-// tellPlan ends a dry run, which has done the same work on the same disk, and so knows how long it takes.
-func (r *restoring) tellPlan(took time.Duration) {
+// printPlan ends a dry run, which has done the same work on the same disk, and so knows how long it takes.
+func (r *restoring) printPlan(took time.Duration) {
 	roundUp := func(d time.Duration) time.Duration { return d.Truncate(time.Second) + time.Second }
 	fmt.Fprintf(r.Out, `Nothing was changed. Without --dry-run:
 1. The command does all of the above again, in about %s.

@@ -47,8 +47,8 @@ type host struct {
 	old []string
 }
 
-// look finds out what there is to do. An error says why nothing may be done.
-func (c Config) look(ctx context.Context) (*host, error) {
+// inspect finds out what there is to do. An error says why nothing may be done.
+func (c Config) inspect(ctx context.Context) (*host, error) {
 	etcd, err := c.folderOf(etcdPod)
 	if err != nil {
 		return nil, fmt.Errorf("there is no etcd on this host: %w", err)
