@@ -2,7 +2,7 @@
 name: restore-after-replacement
 about: A Machine is replaced between a backup and its restore, and the restored host loses power; the cluster grows again, and the operator removes no Machine.
 control-planes: 3
-load: {clients: 6, writes: 120}
+load: {clients: 6, writes: 200}
 gone: [master-2]
 deadline: 20m
 steps:

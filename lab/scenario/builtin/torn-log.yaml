@@ -2,8 +2,8 @@
 name: torn-log
 about: After a power cut the log of a member ends in zeroes; the operator removes the member, and its host sets the data aside and joins again.
 control-planes: 3
-victims: [torn]
-load: {clients: 6, writes: 120}
+victims: [torn, leader]
+load: {clients: 6, writes: 200}
 max-write-gap: 10s
 min-voters: 2
 deadline: 18m
@@ -11,6 +11,9 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 2m
+# A leader that is elected afterwards does not know what the member has acknowledged, and simply sends it again.
+- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $leader," | cut -d, -f1)'], within: 30s}
+- sleep: {for: 3s}
 - terminate: {host: $torn}
 # The disk had not written the last 64 KiB, although it said so.
 - run:
