@@ -276,6 +276,7 @@ replace (
 exclude (
 	github.com/go-logr/logr v1.4.4
 	github.com/go-openapi/jsonreference v0.21.0
+	github.com/imdario/mergo v0.3.15
 	github.com/sirupsen/logrus v1.9.4
 	go.opentelemetry.io/otel v1.45.0
 	go.opentelemetry.io/otel/exporters/otlp/otlptrace v1.45.0
@@ -287,5 +288,3 @@ exclude (
 )
 
 replace github.com/openshift/cluster-etcd-operator => ..
-
-exclude github.com/imdario/mergo v0.3.15
