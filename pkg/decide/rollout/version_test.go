@@ -84,3 +84,12 @@ func TestASilentVoterThatMissedARevisionHoldsBackTheNextMinorVersion(t *testing.
 		}
 	}
 }
+
+// R15.7
+func TestOfTwoSilentVotersTheOneThatIsBehindIsNamed(t *testing.T) {
+	silent := func(m *facts.Member) { m.Version = "" }
+	s := factstest.New(factstest.Member("b", silent), factstest.Member("c", silent), factstest.Status("c", func(s *facts.NodeStatus) { s.Current-- }))
+	if got := rollout.VotersRun(facts.NewView(&s)).Behind; got != "node-c" {
+		t.Errorf("got %q", got)
+	}
+}
