@@ -82,13 +82,15 @@ spec:
           which does not have it, with those of the others.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdmemberlistsdiffer
     - alert: etcdDataDiffer
-      expr: max by (member) (openshift_etcd_operator_member_alarm{alarm="CORRUPT"}) == 1
+      expr: >-
+        max by (deviation) (openshift_etcd_operator_voters_differ
+        or label_replace(openshift_etcd_operator_member_alarm{alarm="CORRUPT"}, "deviation", "the data of $1", "member", "(.*)")) == 1
       labels: {severity: critical, namespace: openshift-etcd}
       annotations:
-        summary: The data of etcd on node {{ $labels.member }} differ from those of the others.
+        summary: 'The members of etcd differ: {{ $labels.deviation }}.'
         description: >-
-          Copy a backup of another node to a safe place. Once all other members are healthy, remove this one with etcdctl member remove, disarm
-          the alarm, and delete its Machine. Until then etcd accepts no changes.
+          Copy a backup of each node to a safe place. If all other members are healthy and agree, remove the one that differs with etcdctl
+          member remove. It joins anew with their data.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcddatadiffer
     - alert: etcdHighNumberOfFailedProposals
       expr: >-

@@ -227,11 +227,11 @@ tests:
   - {series: 'etcd_network_known_peers{job="etcd",node="b",Local="2b",Remote="3c"}', values: 0x300}
   - {series: 'openshift_etcd_operator_member_alarm{member="b",alarm="CORRUPT"}', values: 1x300}
   promql_expr_test:
-  - expr: count by (alertname, Remote, member) (ALERTS{alertstate="firing"})
+  - expr: count by (alertname, Remote, deviation) (ALERTS{alertstate="firing"})
     eval_time: 12m
     exp_samples:
     - {labels: '{alertname="etcdMemberListsDiffer",Remote="3c"}', value: 1}
-    - {labels: '{alertname="etcdDataDiffer",member="b"}', value: 1}
+    - {labels: '{alertname="etcdDataDiffer",deviation="the data of b"}', value: 1}
   alert_rule_test:
   - eval_time: 12m
     alertname: etcdMemberListsDiffer

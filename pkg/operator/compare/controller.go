@@ -44,7 +44,9 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	}
 	findings, next := c.work.findings(&p.Snapshot, p.Rollout.Finding)
 	r.Findings, r.Next = pass.Say(findings...), next
-	r.Progress = r.Findings
+	if p.Rollout.Stable.Fails() || p.Upgrading() {
+		r.Progress = r.Findings
+	}
 	return r
 }
 

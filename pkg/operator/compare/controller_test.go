@@ -239,6 +239,46 @@ func TestVotersAreComparedBeforeAndAfterEachThatGetsAnotherEtcd(t *testing.T) {
 	})
 }
 
+// etcd compares its members only when one starts. So a damaged value would be served for months.
+func TestVotersAreComparedOnceADay(t *testing.T) {
+	after := func(s *scene, wait time.Duration, hashes int) {
+		s.Helper()
+		s.runs, s.hashes = [3]int{newRevision, newRevision, newRevision}, 0
+		time.Sleep(wait)
+		s.pass()
+		s.pass()
+		if s.hashes != hashes {
+			s.Errorf("databases were read %d times, want %d", s.hashes, hashes)
+		}
+	}
+	run(t, "a disk damages a value between two upgrades", func(s *scene) {
+		after(s, 59*time.Minute, 0)
+		after(s, time.Minute, 3)
+		s.etcd.Damage(s.T, s.member(1))
+		after(s, 23*time.Hour, 0)
+		after(s, time.Hour, 3)
+		s.degraded(reason.VotersDiffer, "the data of node-b")
+		if got := s.resource.Condition(Name + "Progressing"); got.Status == operatorv1.ConditionTrue {
+			s.Errorf("got %+v", got)
+		}
+	})
+	run(t, "not while a voter is away", func(s *scene) {
+		s.away = 1
+		after(s, 2*time.Hour, 0)
+		s.away = -1
+		after(s, 0, 3)
+	})
+	run(t, "a failure is tried again in an hour, and degrades nothing", func(s *scene) {
+		s.etcd.Pause(s.T, s.member(1))
+		after(s, 2*time.Hour, 0)
+		after(s, 5*time.Minute, 0)
+		s.etcd.Resume(s.T, s.member(1))
+		after(s, 20*time.Minute, 0)
+		s.degraded("AsExpected", "")
+		after(s, time.Hour, 3)
+	})
+}
+
 func (s *scene) member(i int) facts.MemberID {
 	s.Helper()
 	list, err := s.client.MemberList(s.Context(), s.etcd.Endpoints())

@@ -21,6 +21,8 @@ const (
 	// lasts is how long a comparison counts, and pause the time until another one is tried after one that failed.
 	lasts = time.Hour
 	pause = time.Minute
+	// routineEvery is the time between two comparisons that no rollout needs. Only they find data that differ between upgrades.
+	routineEvery = 24 * time.Hour
 )
 
 // Work is what this process knows of comparisons, and which image of etcd runs where. Several goroutines may use it.
@@ -41,11 +43,14 @@ type Work struct {
 	// failure says why the last comparison told nothing. The next one may begin at retryAt.
 	failure string
 	retryAt time.Time
+	// routine: nothing waits for the comparison that runs. The next such one may begin at routineAt.
+	routine   bool
+	routineAt time.Time
 }
 
 // NewWork returns what a process knows that has just started.
 func NewWork(c clock.PassiveClock, configMaps corelisters.ConfigMapNamespaceLister, pods corelisters.PodNamespaceLister) *Work {
-	return &Work{clock: c, configMaps: configMaps, pods: pods}
+	return &Work{clock: c, configMaps: configMaps, pods: pods, routineAt: c.Now().Add(lasts)}
 }
 
 // AddFacts adds to a Snapshot what is known.
@@ -116,19 +121,21 @@ func runningIn(s *facts.Snapshot) string {
 	return fmt.Sprint(s.ClusterID, s.MemberDigest(), s.LatestRevision, revisions)
 }
 
-// begin reports whether the voters are to be compared now: a rollout waits for it, or has just ended. An operator that was
-// restarted learns the second from the old version of the ClusterOperator.
+// begin reports whether the voters are to be compared now: a rollout waits for it, a rollout has just ended, or a day has
+// passed (rule R19). An operator that was restarted learns the second from the old version of the ClusterOperator.
 func (w *Work) begin(p *pass.Pass) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	s := &p.Snapshot
 	waits := p.Rollout.Reason == reason.WaitingForComparison || p.Rollout.Reason == reason.VotersDiffer
-	ended := (w.due || w.deviation != "" || p.Upgrading()) && rollout.VotersUpToDate(facts.NewView(s))
-	wanted := (waits || ended) && !w.stillCounts(s)
+	upToDate := rollout.VotersUpToDate(facts.NewView(s))
+	needed := waits || upToDate && (w.due || w.deviation != "" || p.Upgrading())
+	idle := upToDate && len(healthyVoters(s)) > 1 && p.Membership.Busy().Reason == "" && p.Defrag.Hold == ""
+	wanted := (needed || idle && w.clock.Now().After(w.routineAt)) && !w.stillCounts(s)
 	if w.busy || !wanted || s.Defragmenting != 0 || w.clock.Now().Before(w.retryAt) {
 		return false
 	}
-	w.busy, w.due = true, waits
+	w.busy, w.due, w.routine = true, waits, !needed
 	return true
 }
 
@@ -137,11 +144,16 @@ func (w *Work) end(s *facts.Snapshot, deviation string, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.busy, w.failure = false, ""
-	if err != nil {
-		w.due, w.failure, w.retryAt = true, err.Error(), w.clock.Now().Add(pause)
-		return
+	switch now := w.clock.Now(); {
+	case err == nil:
+		w.comparedState, w.compared, w.at, w.deviation = runningIn(s), healthyVoters(s), now, deviation
+		w.routineAt = now.Add(routineEvery)
+	case w.routine:
+		// Each attempt holds up the clients of every member for a moment.
+		w.routineAt = now.Add(lasts)
+	default:
+		w.due, w.failure, w.retryAt = true, err.Error(), now.Add(pause)
 	}
-	w.comparedState, w.compared, w.at, w.deviation = runningIn(s), healthyVoters(s), w.clock.Now(), deviation
 }
 
 // findings is what people should know, and when the next pass must begin at the latest.

@@ -39,6 +39,9 @@ var (
 	alarm = describe("member_alarm",
 		"1 for each alarm of a member: NOSPACE if it accepts no writes, CORRUPT if its data differ from those of the others.",
 		"member", "id", "alarm")
+	differ = describe("voters_differ",
+		"1 if the last comparison found that the voters hold different data or member lists. The label says whose differ.",
+		"deviation")
 	planned = describe("planned_work",
 		"1 while members come and go because somebody wants it: a machine is replaced (replacement), a revision is installed (rollout), a member is defragmented (defragmentation), or a node is cordoned (maintenance). Else 0.",
 		"kind")
@@ -57,7 +60,7 @@ var (
 	replacements = describe("replacements_total",
 		"Control-plane machines that hosted a member and are gone, since this process began to lead.")
 
-	all = []*metrics.Desc{members, member, alarm, planned, action, refused, revision, lastPass, faults, phaseTime, lastPhase, lastReplacement, replacements}
+	all = []*metrics.Desc{members, member, alarm, differ, planned, action, refused, revision, lastPass, faults, phaseTime, lastPhase, lastReplacement, replacements}
 )
 
 // Collector implements metrics.StableCollector.
@@ -95,6 +98,9 @@ func (c *Collector) CollectWithStability(out chan<- metrics.Metric) {
 	gauge(action, 1, string(p.Membership.Action), string(p.Membership.Reason))
 	if p.Snapshot.MemberList.Holds() {
 		collectMembers(&p.Snapshot, gauge)
+	}
+	if p.Snapshot.VotersAgree.Fails() {
+		gauge(differ, 1, strings.ToValidUTF8(p.Snapshot.Deviation, "\uFFFD"))
 	}
 	for kind, is := range plannedWork(p) {
 		gauge(planned, number(is), kind)

@@ -112,6 +112,14 @@ func TestAlarmsNameTheirMember(t *testing.T) {
 	s.expect("member_alarm")
 }
 
+func TestVotersThatDifferAreNamed(t *testing.T) {
+	s := newScene(t)
+	s.saw(0, w.Facts(func(s *facts.Snapshot) { s.VotersAgree, s.Deviation = facts.False, "the data of node-b" }))
+	s.expect("voters_differ", "deviation=the data of node-b 1")
+	s.saw(1, w.Facts(func(s *facts.Snapshot) { s.VotersAgree = facts.Unknown }))
+	s.expect("voters_differ")
+}
+
 func TestPlannedWorkIsTold(t *testing.T) {
 	s := newScene(t)
 	for name, test := range map[string]struct {
