@@ -145,9 +145,29 @@ func (j *judge) explains(i history.Interval, a alert) bool {
 	if !slices.Contains(symptoms[i.What], a.name) || a.to < i.From || to+noticeTime < a.from {
 		return false
 	}
-	return a.node == "" || a.node == i.Subject || slices.ContainsFunc(j.looksWithin(max(i.From, a.from-noticeTime), min(to, a.from)), func(f facts.Facts) bool {
-		return !slices.ContainsFunc(f.Members, func(m facts.Member) bool { return m.Voter && m.Healthy })
-	})
+	return a.node == "" || a.node == i.Subject || slices.ContainsFunc(j.looksWithin(max(i.From, a.from-noticeTime), min(to, a.from)), noVoterServes)
+}
+
+func noVoterServes(f facts.Facts) bool {
+	return !slices.ContainsFunc(f.Members, func(m facts.Member) bool { return m.Voter && m.Healthy })
+}
+
+// unnoticedOutages are those without an alert. No planned work excuses a lost quorum.
+func (j *judge) unnoticedOutages(alerts []alert) (missed []fault) {
+	outage := newLasting(noticeTime)
+	for _, f := range j.Facts {
+		if !outage.look("", f.At, noVoterServes(f)) {
+			continue
+		}
+		monitored := slices.ContainsFunc(f.Members, func(m facts.Member) bool { return m.Voter && j.wasOne("up", m.Name, 0, f.At-noticeTime) })
+		raised := slices.ContainsFunc(alerts, func(a alert) bool {
+			return a.name == "etcdInsufficientMembers" && a.from <= f.At && f.At-noticeTime <= a.to
+		})
+		if monitored && !raised && !j.restored {
+			missed = append(missed, faultAt(times(f.At), "no voter has served for %s, and no alert says so", noticeTime))
+		}
+	}
+	return missed
 }
 
 // excuse says why a fault needs no alert; nothing if it needs one.
@@ -174,7 +194,7 @@ func (j *judge) excuse(i history.Interval) string {
 }
 
 func (j *judge) alertsOfFaults(alerts []alert) (table []Raised) {
-	var missed []fault
+	missed := j.unnoticedOutages(alerts)
 	due := 0
 	for _, i := range j.Intervals {
 		if symptoms[i.What] == nil {

@@ -48,6 +48,14 @@ func TestAlertsAreJudgedBesideFaults(t *testing.T) {
 	}
 	told, full := raise("etcdMembersDown", "a", "pending", 70), raise("etcdDatabaseQuotaLowSpace", "a", "firing", 90)
 	expected := func(j *judge) { j.Start.Alerts = []string{"etcdDatabaseQuotaLowSpace"} }
+	planned := func(j *judge) {
+		j.Monitoring.Metrics["openshift_etcd:planned_work:last15m"] = []history.Series{ones(nil, 50, 240)}
+	}
+	outage := func(j *judge) {
+		for _, f := range j.Facts[100:] {
+			f.Members[1].Healthy = false
+		}
+	}
 	for name, test := range map[string]struct {
 		edits  edits
 		result Result
@@ -69,9 +77,9 @@ func TestAlertsAreJudgedBesideFaults(t *testing.T) {
 		"a rule fails":                   {edits{func(j *judge) { j.Monitoring.Problem = "rule a fails" }}, NotProven, "rule a fails"},
 		"no Prometheus":                  {edits{func(j *judge) { j.Monitoring.Absent = "not on PATH" }}, Holds, "no alert was judged"},
 		"the operator is away unnoticed": {edits{func(j *judge) { j.Intervals[0].What, j.Intervals[0].Subject = history.OperatorDown, "" }}, Broken, "operator down"},
-		"planned work": {edits{func(j *judge) {
-			j.Monitoring.Metrics["openshift_etcd:planned_work:last15m"] = []history.Series{ones(nil, 50, 240)}
-		}}, Holds, "waits for planned work"},
+		"planned work":                   {edits{planned}, Holds, "waits for planned work"},
+		"planned work hides an outage":   {edits{planned, outage}, Broken, "no voter has served"},
+		"an outage during planned work":  {edits{planned, outage, raise("etcdInsufficientMembers", "", "pending", 110)}, Holds, "etcdInsufficientMembers is pending"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			j := monitoredOutage()
