@@ -64,9 +64,10 @@ func TestSeriesAreWrittenForPromtool(t *testing.T) {
 	}
 	r := history.Recording{Start: history.Start{Began: time.Unix(1000, 0)}, Monitoring: history.Monitoring{Metrics: map[string][]history.Series{
 		"ALERTS": {series("", 1)}, "a:rule": {series("", 1)},
-		"a":                   {series("", gap, gap, 1, 3, 5, 9, gap, gap, 0)},
-		"b_bucket":            {series("+Inf", 7), series("1", 0), series("16", 7), series("2", 0), series("4", 0), series("8", 7)},
-		"c_timestamp_seconds": {series("", 0, 1002)},
+		"a":                          {series("", gap, gap, 1, 3, 5, 9, gap, gap, 0)},
+		"b_bucket":                   {series("+Inf", 7), series("1", 0), series("16", 7), series("2", 0), series("4", 0), series("8", 7)},
+		"c_timestamp_seconds":        {series("", 0, 1002)},
+		"process_start_time_seconds": {series("", 995, 1002)},
 	}}}
 	const want = `  input_series:
   - {series: 'a{}', values: '_x2 1+2x2 9 stale _x1 0 stale'}
@@ -75,6 +76,7 @@ func TestSeriesAreWrittenForPromtool(t *testing.T) {
   - {series: 'b_bucket{le="8"}', values: '7 stale'}
   - {series: 'b_bucket{le="+Inf"}', values: '7 stale'}
   - {series: 'c_timestamp_seconds{}', values: '0 57 stale'}
+  - {series: 'process_start_time_seconds{}', values: '-60 24 stale'}
 `
 	if got := Test(r, time.Minute); !strings.Contains(got, want) || !strings.HasSuffix(got, "eval_time: 8m0s\n") {
 		t.Errorf("got\n%s", got)

@@ -33,7 +33,6 @@ func Test(r history.Recording, interval time.Duration) string {
 		if name == "ALERTS" || strings.Contains(name, ":") {
 			continue
 		}
-		isTime := strings.HasSuffix(name, "_timestamp_seconds") || name == "process_start_time_seconds"
 		for _, s := range withoutEmptyBuckets(r.Monitoring.Metrics[name]) {
 			if s.Points = slices.DeleteFunc(slices.Clone(s.Points), func(p history.Point) bool { return p.At < begin }); len(s.Points) == 0 {
 				continue
@@ -41,9 +40,13 @@ func Test(r history.Recording, interval time.Duration) string {
 			for i, p := range s.Points {
 				at := p.At - begin
 				s.Points[i].At, end = at, max(end, at)
-				if isTime && p.Value != 0 {
-					// promtool begins in 1970. Each time keeps its age.
-					s.Points[i].Value = math.Round(p.Value) - float64(r.Start.Began.Unix()) + (at*stretch - p.At).Seconds()
+				// promtool begins in 1970.
+				switch since := math.Round(p.Value) - float64(r.Start.Began.Unix()); {
+				case name == "process_start_time_seconds":
+					s.Points[i].Value = (since - begin.Seconds()) * float64(stretch)
+				case strings.HasSuffix(name, "_timestamp_seconds") && p.Value != 0:
+					// Passes and backups are no more frequent in the lab than in life, so they keep their age.
+					s.Points[i].Value = since + (at*stretch - p.At).Seconds()
 				}
 			}
 			fmt.Fprintf(&text, "  - {series: '%s{%s}', values: '%s'}\n", name, labelsWithout(s, "instance", "namespace", "pod", "grpc_service", "grpc_type"), values(s))
