@@ -28,3 +28,18 @@ func (c *Client) Compact(ctx context.Context, endpoint string, revision int64) e
 	}
 	return nil
 }
+
+// OutOfSpace returns the ids that have alarm NOSPACE. An alarm outlives its member, and etcd refuses writes while there is any.
+// Errors: those of MemberList.
+func (c *Client) OutOfSpace(ctx context.Context, list MemberList) (ids []facts.MemberID, err error) {
+	alarms, err := c.alarms(ctx, list)
+	if err != nil {
+		return nil, fmt.Errorf("read alarms: %w", err)
+	}
+	for _, a := range alarms {
+		if a.Kind == AlarmNoSpace {
+			ids = append(ids, a.Member)
+		}
+	}
+	return ids, nil
+}

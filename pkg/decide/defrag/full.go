@@ -13,8 +13,8 @@ const roomyPercent = 80
 // Database is what a voter says of its own.
 type Database struct {
 	Member facts.MemberID
-	// Healthy: the member serves a linearizable read. Full: it has alarm NOSPACE.
-	Healthy, Full bool
+	// Healthy: the member serves a linearizable read.
+	Healthy bool
 	// Bytes are the size of the file, Used is what is no free space, Limit is the quota. 0 is unknown.
 	Bytes, Used, Limit int64
 }
@@ -22,30 +22,31 @@ type Database struct {
 // RoomStep is what a host does for its member so that etcd accepts writes again.
 type RoomStep string
 
-// The steps.
+// The steps. The host's log has these words.
 const (
-	MakeNoRoom   RoomStep = "None"
-	MakeRoom     RoomStep = "Defragment"
-	LiftTheAlarm RoomStep = "LiftAlarm"
+	WaitForVoter    RoomStep = "a voter does not answer. It may defragment; if it is lost, remove it with etcdctl member remove"
+	WaitForDeletion RoomStep = "delete objects until a fifth of the quota is free"
+	WaitForTurn     RoomStep = "another member defragments its database"
+	MakeRoom        RoomStep = "this member defragments its database"
+	LiftAlarms      RoomStep = "all voters have room again, so this host lifts the alarms"
 )
 
-// StepOfHost returns the step of a member's host (rule R18.3). All hosts ask the same question, and the members take turns by id: so
-// one is away at a time, although nobody tells the hosts anything.
+// StepOfHost returns the step of a member's host while there is an alarm NOSPACE (rule R18.3). All hosts ask the same question, and
+// the members take turns by id. So one is away at a time, without an operator.
 func StepOfHost(own facts.MemberID, voters []Database) RoomStep {
 	voters = slices.SortedFunc(slices.Values(voters), func(a, b Database) int { return cmp.Compare(a.Member, b.Member) })
-	isFull := func(d Database) bool { return d.Full }
-	isDoubtful := func(d Database) bool { return !d.Healthy || min(d.Limit, d.Bytes, d.Used) <= 0 }
-	if !slices.ContainsFunc(voters, isFull) || slices.ContainsFunc(voters, isDoubtful) {
-		return MakeNoRoom
-	}
 	next := slices.IndexFunc(voters, func(d Database) bool { return isLarge(d.Bytes, d.Limit) })
 	switch {
-	case next >= 0 && voters[next].Member == own && !isLarge(voters[next].Used, voters[next].Limit):
-		return MakeRoom
-	case next < 0 && slices.ContainsFunc(voters, func(d Database) bool { return d.Member == own && d.Full }):
-		return LiftTheAlarm
+	case slices.ContainsFunc(voters, func(d Database) bool { return !d.Healthy || min(d.Limit, d.Bytes, d.Used) <= 0 }):
+		return WaitForVoter
+	case next < 0:
+		return LiftAlarms
+	case isLarge(voters[next].Used, voters[next].Limit):
+		return WaitForDeletion
+	case voters[next].Member != own:
+		return WaitForTurn
 	}
-	return MakeNoRoom
+	return MakeRoom
 }
 
 func isLarge(size, limit int64) bool { return size > limit/100*roomyPercent }

@@ -2,6 +2,7 @@ package space
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -18,6 +19,8 @@ const (
 	hurry = 5 * time.Second
 	// patience is how long a member may write its database anew.
 	patience = 15 * time.Minute
+	// rest is the time after a defragmentation that failed. Each attempt stalls the member, and may fill its disk.
+	rest = 5 * time.Minute
 )
 
 // keeper looks after the member at an endpoint on this host.
@@ -27,6 +30,9 @@ type keeper struct {
 	log      io.Writer
 	// revision is that of the last look at a full etcd; 0 for none.
 	revision int64
+	// logged is the last step in the log. No defragmentation begins before retryAt.
+	logged  defrag.RoomStep
+	retryAt time.Time
 }
 
 // Keep looks after the member at an endpoint until ctx ends.
@@ -55,9 +61,14 @@ func (k *keeper) takeStep(ctx context.Context) (full bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	alarms, err := k.client.OutOfSpace(ctx, list)
+	if len(alarms) == 0 {
+		k.revision, k.logged = 0, ""
+		return false, err
+	}
 	probes, err := k.client.Probe(ctx, list)
 	if err != nil {
-		return false, err
+		return true, err
 	}
 	var voters []defrag.Database
 	var own *etcdclient.Probe
@@ -67,13 +78,12 @@ func (k *keeper) takeStep(ctx context.Context) (full bool, err error) {
 		}
 		if !list.Members[i].Learner {
 			voters = append(voters, defrag.Database{
-				Member: p.Member, Healthy: p.Err == nil, Full: p.NoSpace.Holds(),
+				Member: p.Member, Healthy: p.Err == nil,
 				Bytes: p.Status.DatabaseBytes, Used: p.Status.DatabaseUsed, Limit: p.Status.DatabaseLimit,
 			})
 		}
 	}
-	if own == nil || !slices.ContainsFunc(voters, func(d defrag.Database) bool { return d.Full }) {
-		k.revision = 0
+	if own == nil {
 		return false, nil
 	}
 	// API servers compact as well, but write down before that they do.
@@ -83,24 +93,38 @@ func (k *keeper) takeStep(ctx context.Context) (full bool, err error) {
 		}
 	}
 	k.revision = own.Status.Revision
-	return true, k.take(ctx, defrag.StepOfHost(list.AnsweredBy, voters), &list, own.Status.Leader)
-}
-
-func (k *keeper) take(ctx context.Context, step defrag.RoomStep, list *etcdclient.MemberList, leader facts.MemberID) error {
-	self := list.AnsweredBy
-	change := etcdclient.Change{Endpoints: []string{k.endpoint}, Judged: list.Judged(), Through: self}
+	step := defrag.StepOfHost(list.AnsweredBy, voters)
+	if step != k.logged {
+		fmt.Fprintln(k.log, "etcd is full:", step)
+		k.logged = step
+	}
 	switch step {
 	case defrag.MakeRoom:
-		if other := slices.IndexFunc(list.Members, func(m etcdclient.Member) bool { return m.ID != self && !m.Learner }); leader == self && other >= 0 {
-			return k.client.MoveLeader(ctx, change, list.Members[other].ID)
+		err = k.defragment(ctx, &list, own.Status.Leader)
+	case defrag.LiftAlarms:
+		// Those of others too: a learner or a removed member cannot lift its own.
+		for _, member := range alarms {
+			err = errors.Join(err, k.client.LiftNoSpace(ctx, k.endpoint, member))
 		}
-		fmt.Fprintln(k.log, "etcd is full; this member writes its database anew, to give back the space of what was deleted")
-		ctx, cancel := context.WithTimeout(ctx, patience)
-		defer cancel()
-		return k.client.Defragment(ctx, change)
-	case defrag.LiftTheAlarm:
-		fmt.Fprintln(k.log, "all databases have room again; alarm NOSPACE of this member is lifted")
-		return k.client.LiftNoSpace(ctx, k.endpoint, self)
 	}
-	return nil
+	return true, err
+}
+
+func (k *keeper) defragment(ctx context.Context, list *etcdclient.MemberList, leader facts.MemberID) error {
+	if time.Now().Before(k.retryAt) {
+		return nil
+	}
+	self := list.AnsweredBy
+	change := etcdclient.Change{Endpoints: []string{k.endpoint}, Judged: list.Judged(), Through: self}
+	if other := slices.IndexFunc(list.Members, func(m etcdclient.Member) bool { return m.ID != self && !m.Learner }); leader == self && other >= 0 {
+		return k.client.MoveLeader(ctx, change, list.Members[other].ID)
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	err := k.client.Defragment(ctx, change)
+	if err == nil || errors.Is(err, etcdclient.ErrIsCopied) || errors.Is(err, etcdclient.ErrSetChanged) {
+		return err
+	}
+	k.retryAt = time.Now().Add(rest)
+	return fmt.Errorf("%w; see whether the disk has room for a copy of the database. The next attempt is in %s", err, rest)
 }

@@ -49,6 +49,13 @@ func TestAFullEtcdAcceptsWritesAgain(t *testing.T) {
 	if err := write(); !errors.Is(rpctypes.Error(err), rpctypes.ErrNoSpace) {
 		t.Fatalf("etcd is not full: %v", err)
 	}
+	// A member that was removed has left its alarm.
+	if err := c.at(t, c.hosts[1], func(conn *grpc.ClientConn) error {
+		_, err := pb.NewMaintenanceClient(conn).Alarm(t.Context(), &pb.AlarmRequest{Action: pb.AlarmRequest_ACTIVATE, MemberID: 7, Alarm: pb.AlarmType_NOSPACE})
+		return err
+	}); err != nil {
+		t.Fatal(err)
+	}
 	for _, h := range c.hosts {
 		command := c.backupOf(t, h, "--hourly", t.TempDir())
 		helper, err := process.Start("helper of "+h.name, filepath.Join(h.folder, "helper.log"), command[0], command[1:]...)
