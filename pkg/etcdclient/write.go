@@ -76,8 +76,11 @@ func (c *Client) MoveLeader(ctx context.Context, change Change, to facts.MemberI
 // A copy that begins later waits for etcd.
 func (c *Client) Defragment(ctx context.Context, change Change) error {
 	err := c.change(ctx, change, 0, func(short context.Context, conn Conn) error {
-		if copies, err := conn.Snapshots(short); err != nil || copies > 0 {
-			return fmt.Errorf("%w: %d copies, error %v", ErrIsCopied, copies, err)
+		switch copies, err := conn.Snapshots(short); {
+		case err != nil:
+			return fmt.Errorf("ask whether its database is being copied: %w", err)
+		case copies > 0:
+			return ErrIsCopied
 		}
 		return conn.Defragment(ctx)
 	})

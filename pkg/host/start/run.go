@@ -225,7 +225,7 @@ func (c Config) start(ctx context.Context, s Situation, d Decision, last started
 		"ETCD_INITIAL_ADVERTISE_PEER_URLS": s.PeerURL,
 		"ETCD_ADVERTISE_CLIENT_URLS":       urlOf(last.Address, clientPort),
 	}
-	if c.hasRoomForCopy() {
+	if threshold := c.defragThreshold(); threshold != "" {
 		environment[thresholdName] = threshold
 	}
 	return c.Start(environment)

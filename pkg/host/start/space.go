@@ -3,27 +3,23 @@ package start
 import (
 	"os"
 	"path/filepath"
+	"strconv"
 
 	"golang.org/x/sys/unix"
 )
 
-const (
-	// thresholdName has etcd defragment its database before it serves, if that frees so many MiB. The member is away anyway, and a
-	// cluster of one has no better time. With less to gain a large database would be copied at every start.
-	thresholdName = "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES"
-	threshold     = "500"
-)
+// thresholdName has etcd defragment its database before it serves, if that frees so many MiB. The member is away anyway, and a
+// cluster of one has no better time.
+const thresholdName = "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES"
 
-// hasRoomForCopy reports whether the disk has twice the size of the database free. etcd writes a copy to defragment, and does
-// not start if that fails.
-func (c Config) hasRoomForCopy() bool {
+// defragThreshold returns its value: 45 % of the database (rule R18.1), from 45 to 500 MiB. It is empty unless the disk has twice
+// the size of the database free. etcd writes a copy to defragment, and does not start if that fails.
+func (c Config) defragThreshold() string {
 	database, err := os.Stat(filepath.Join(c.DataDirectory, memberFolder, "snap", "db"))
-	if err != nil {
-		return false
-	}
 	var disk unix.Statfs_t
-	if err := unix.Statfs(c.DataDirectory, &disk); err != nil {
-		return false
+	if err != nil || unix.Statfs(c.DataDirectory, &disk) != nil || int64(disk.Bavail)*disk.Bsize < 2*database.Size() {
+		return ""
 	}
-	return int64(disk.Bavail)*disk.Bsize >= 2*database.Size()
+	mebibytes := database.Size() >> 20
+	return strconv.FormatInt(min(max(mebibytes*45/100, 45), 500), 10)
 }

@@ -28,6 +28,8 @@ const (
 	// A ConfigMap with this name switches the controller off, whatever is in it.
 	switchNamespace, switchName = "openshift-etcd-operator", "etcd-disable-defrag"
 	askTimeout                  = 5 * time.Second
+	// askEvery is how often it is read while only condition Disabled depends on it.
+	askEvery = 10 * time.Minute
 
 	// A member has a minute, and another second for each of so many bytes: a slow disk writes as much.
 	patience       = time.Minute
@@ -46,18 +48,22 @@ type controller struct {
 	// lease returns nil when this process holds the leader lease, as a live read says.
 	lease func(context.Context) error
 	work  *Work
+	// asked is when the switch was last read.
+	asked time.Time
 }
 
 // New returns the controller. work is what the loop adds to each pass.
 func New(o *pass.Operator, etcd *etcdclient.Client, configMaps corev1client.ConfigMapsGetter, lease func(context.Context) error, work *Work) pass.Controller {
-	c := &controller{o, etcd, configMaps.ConfigMaps(switchNamespace), lease, work}
+	c := &controller{Operator: o, etcd: etcd, configMaps: configMaps.ConfigMaps(switchNamespace), lease: lease, work: work}
 	return pass.Controller{Name: Name, Act: c.act, Conditions: conditions}
 }
 
 // conditions have Disabled besides, which people know.
 func conditions(p *pass.Pass, degraded, progress []pass.Line) []operatorv1.OperatorCondition {
 	var off []pass.Line
-	if p.Defrag.Reason == reason.DefragmentationOff || p.Defrag.Reason == reason.DefragmentedAtStart {
+	if p.Snapshot.MayDefragment.Fails() {
+		off = pass.Say(reason.Finding{Reason: reason.DefragmentationOff, Subject: "etcd"})
+	} else if p.Defrag.Reason == reason.DefragmentedAtStart {
 		off = pass.Say(p.Defrag.Finding)
 	}
 	return []operatorv1.OperatorCondition{
@@ -68,7 +74,8 @@ func conditions(p *pass.Pass, degraded, progress []pass.Line) []operatorv1.Opera
 func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	r := pass.Result{Unread: !p.Snapshot.MemberList.Holds()}
 	step := p.Defrag.Step
-	if step != defrag.NoStep || p.Defrag.Reason == reason.DefragmentationOff {
+	if step != defrag.NoStep || p.Defrag.Reason == reason.DefragmentationOff || c.Clock.Since(c.asked) > askEvery {
+		c.asked = c.Clock.Now()
 		r.Again = c.work.allow(c.mayDefragment(ctx))
 	}
 	if !r.Again && (step == defrag.MoveLeader || step == defrag.Defragment) {

@@ -45,6 +45,8 @@ type scene struct {
 	// sent are the members that were defragmented; before runs before one is, and its error is etcd's.
 	sent   []facts.MemberID
 	before func() error
+	// metrics is the error of reading those of a member.
+	metrics error
 }
 
 type conn struct {
@@ -59,6 +61,18 @@ func (c conn) Defragment(ctx context.Context) error {
 		err = errors.Join(err, c.scene.before())
 	}
 	return errors.Join(err, c.Conn.Defragment(ctx))
+}
+
+func (c conn) Snapshots(ctx context.Context) (int, error) {
+	copies, err := c.Conn.Snapshots(ctx)
+	return copies, errors.Join(err, c.scene.metrics)
+}
+
+func (s *scene) switchOff() {
+	off := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: switchName}}
+	if _, err := s.kube.CoreV1().ConfigMaps(switchNamespace).Create(s.Context(), off, metav1.CreateOptions{}); err != nil {
+		s.Fatal(err)
+	}
 }
 
 func run(t *testing.T, name string, test func(*scene)) {
@@ -215,16 +229,29 @@ func TestDefragmentation(t *testing.T) {
 			s.Errorf("defragmented %v", s.sent)
 		}
 	})
+	run(t, "metrics that cannot be read are a failure, not a backup", func(s *scene) {
+		s.metrics = errors.New("403 Forbidden")
+		for range 3 {
+			s.pass()
+		}
+		s.condition("Degraded", operatorv1.ConditionTrue, reason.DefragmentationFailed)
+	})
+	run(t, "condition Disabled follows the ConfigMap, whether anything is due or not", func(s *scene) {
+		for range 6 {
+			s.pass()
+			s.condition("Disabled", operatorv1.ConditionFalse, "")
+		}
+		s.switchOff()
+		time.Sleep(askEvery)
+		s.pass()
+		s.pass()
+		s.condition("Disabled", operatorv1.ConditionTrue, reason.DefragmentationOff)
+	})
 	for name, prepare := range map[string]func(*scene){
 		"a drain begins at the last moment":    func(s *scene) { s.live = func(f *facts.Snapshot) { f.Nodes[1].Cordoned = true } },
 		"an install begins at the last moment": func(s *scene) { s.live = func(f *facts.Snapshot) { f.NodeStatuses[1].Target = 2 } },
 		"another process leads":                func(s *scene) { s.lease = errors.New("another one holds the lease") },
-		"people have switched it off": func(s *scene) {
-			off := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: switchName}}
-			if _, err := s.kube.CoreV1().ConfigMaps(switchNamespace).Create(s.Context(), off, metav1.CreateOptions{}); err != nil {
-				s.Fatal(err)
-			}
-		},
+		"people have switched it off":          (*scene).switchOff,
 	} {
 		run(t, "nothing is sent if "+name, func(s *scene) {
 			prepare(s)

@@ -1,0 +1,22 @@
+package start
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+// Else alert etcdDatabaseHighFragmentationRatio of a single node would outlast a restart.
+func TestASmallDatabaseIsDefragmentedAtStartToo(t *testing.T) {
+	for mebibytes, want := range map[int64]string{1: "45", 200: "90"} {
+		c := Config{DataDirectory: t.TempDir()}
+		file := filepath.Join(c.DataDirectory, memberFolder, "snap", "db")
+		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, nil, 0o600), os.Truncate(file, mebibytes<<20)); err != nil {
+			t.Fatal(err)
+		}
+		if got := c.defragThreshold(); got != want {
+			t.Errorf("%d MiB: got %q, want %q", mebibytes, got, want)
+		}
+	}
+}
