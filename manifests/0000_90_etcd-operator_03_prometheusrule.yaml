@@ -12,9 +12,13 @@ spec:
   groups:
   - name: etcd-members
     rules:
-    # The operator itself moves to another node during a reboot, hence the memory.
+    # The operator itself moves to another node during a reboot, hence the memory. Work that has lasted for four hours is stuck or
+    # forgotten, and excuses nothing.
     - record: openshift_etcd:planned_work:last15m
-      expr: max(max_over_time(openshift_etcd_operator_planned_work[15m]))
+      expr: >-
+        max(max_over_time(openshift_etcd_operator_planned_work[15m]) unless on (kind)
+        (min by (kind) (min_over_time(openshift_etcd_operator_planned_work[4h])) == 1
+        and on (kind) max_over_time(openshift_etcd_operator_planned_work[1h] offset 4h)))
     # Without any target nothing is known of members.
     - alert: etcdInsufficientMembers
       expr: (max(etcd_server_has_leader{job="etcd"}) or 0 * max(up{job="etcd"})) == 0
@@ -236,10 +240,11 @@ spec:
           {{ range $i, $s := query "sort_desc(topk(3, openshift_etcd:growth_bytes:last1d > 0))" }}{{ if $i }}, {{ end }}{{ $s.Value | humanize1024 }}B of {{ $s.Labels.resource }}{{ else }}nothing that is known{{ end }}.
           When it is full, it accepts no changes.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcddatabasefillsup
-    # All members have the same data. One that has just joined seems to grow fast.
+    # All members have the same data. One that has just joined seems to grow fast, and one that has left not at all.
     - alert: etcdExcessiveDatabaseGrowth
       expr: >-
-        min(predict_linear(etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd"}[4h], 4 * 3600))
+        min(predict_linear(etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd"}[4h], 4 * 3600)
+        and etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd"})
         > max(etcd_server_quota_backend_bytes{job="etcd"})
       for: 10m
       labels: {severity: warning, namespace: openshift-etcd}

@@ -60,3 +60,32 @@ tests:
   - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="a"}', values: 1e6+1e8x12 1.2e9x388}
   promql_expr_test:
   - {expr: 'count_over_time(ALERTS{alertstate="firing"}[30h])', eval_time: 30h, exp_samples: []}
+
+- name: Somebody forgets a cordon, which holds back defragmentation.
+  interval: 5m
+  input_series:
+  - {series: 'up{job="etcd",node="a"}', values: 1x99}
+  - {series: 'etcd_server_has_leader{job="etcd",node="a"}', values: 1x99}
+  - {series: openshift_etcd_operator_last_pass_timestamp_seconds, values: 0+300x99}
+  - {series: 'openshift_etcd_operator_planned_work{kind="maintenance"}', values: 1x99}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="a"}', values: 3e9x99}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="a"}', values: 1e9x99}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 5h, exp_samples: []}
+  - expr: *firing
+    eval_time: 7h
+    exp_samples: [{labels: '{alertname="etcdDatabaseHighFragmentationRatio",severity="warning",node="a"}', value: 1}]
+
+- name: The database begins to grow fast after a member has left.
+  interval: 5m
+  input_series:
+  - {series: 'up{job="etcd",node="a"}', values: 1x24}
+  - {series: 'etcd_server_has_leader{job="etcd",node="a"}', values: 1x24}
+  - {series: openshift_etcd_operator_last_pass_timestamp_seconds, values: 0+300x24}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="a"}', values: 8e9x24}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="a"}', values: 1e9x3 1e9+2e8x20}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="b"}', values: 1e9x3 stale}
+  promql_expr_test:
+  - expr: *firing
+    eval_time: 2h
+    exp_samples: [{labels: '{alertname="etcdExcessiveDatabaseGrowth",severity="warning"}', value: 1}]
