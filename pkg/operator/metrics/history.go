@@ -32,6 +32,8 @@ var phaseNames = [phases]string{"deleting", "joined", "removed", "released", "go
 type replacement struct {
 	machine facts.MachineName
 	reached [phases]time.Time
+	// inherited: the drain of this Machine evicted the former operator, which alone knew the times.
+	inherited bool
 }
 
 // history remembers the replacements that are under way, and the last one. Its zero value remembers nothing. It is safe
@@ -41,6 +43,8 @@ type history struct {
 	current map[string]*replacement
 	last    *replacement
 	count   int
+	// began is when the first pass began.
+	began time.Time
 }
 
 // note learns from a pass. Where the pass does not know, nothing is learned.
@@ -51,7 +55,7 @@ func (h *history) note(p *pass.Pass) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.current == nil {
-		h.current = map[string]*replacement{}
+		h.current, h.began = map[string]*replacement{}, p.Snapshot.ObservedAt
 	}
 	view := facts.NewView(&p.Snapshot)
 	present := map[string]bool{}
@@ -68,7 +72,9 @@ func (h *history) note(p *pass.Pass) {
 		r.reach(gone, p.Snapshot.ObservedAt)
 		delete(h.current, uid)
 		h.count++
-		h.last = r
+		if !r.inherited {
+			h.last = r
+		}
 	}
 }
 
@@ -76,11 +82,11 @@ func (h *history) noteMachine(view *facts.View, m *facts.Machine) {
 	hosts := hosting(view, m)
 	r := h.current[m.UID]
 	if r == nil {
-		if !hosts {
-			// It never had a member, or had it before this process looked.
+		if !hosts && (m.NodeRef == "" || m.DeletionTimestamp.After(h.began)) {
+			// It never had a member.
 			return
 		}
-		r = &replacement{machine: m.Name}
+		r = &replacement{machine: m.Name, inherited: !hosts}
 		r.reached[deleting] = m.DeletionTimestamp
 		h.current[m.UID] = r
 	}

@@ -247,3 +247,11 @@ func TestAMachineWithoutAMemberIsNoReplacement(t *testing.T) {
 	s.saw(6)
 	s.expect("replacements_total")
 }
+
+func TestTheReplacementThatEvictedTheOperatorCounts(t *testing.T) {
+	s := newScene(t)
+	s.saw(50, w.Deleting(w.A), w.MemberGone(w.A), w.Released(w.A))
+	s.saw(90, w.MemberGone(w.A), w.MachineGone(w.A))
+	s.expect("replacements_total", "1")
+	s.expect("last_replacement_phase_duration_seconds")
+}
