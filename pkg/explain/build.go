@@ -93,9 +93,13 @@ func (b *builder) facts() Facts {
 		if c := v1helpers.FindOperatorCondition(b.Objects.Etcd.Value.Status.Conditions, "EtcdBackupsCurrent"); c != nil {
 			f.Backups = Text(strings.ReplaceAll(c.Message, "\n", "; "))
 		}
-		if c := v1helpers.FindOperatorCondition(b.Objects.Etcd.Value.Status.Conditions, "EtcdDatabaseFillsUp"); c != nil {
-			f.Space = Text(c.Message)
+		var space []string
+		for _, c := range b.Objects.Etcd.Value.Status.Conditions {
+			if c.Message != "" && (c.Type == "EtcdDatabaseFillsUp" || c.Type == "DefragControllerProgressing") {
+				space = append(space, c.Message)
+			}
 		}
+		f.Space = Text(strings.Join(space, "; "))
 	}
 	return f
 }

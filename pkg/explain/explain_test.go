@@ -229,9 +229,10 @@ func TestADatabaseThatFillsUpIsToldBesideTheBackups(t *testing.T) {
 	in := input()
 	in.Objects.Etcd.Value.Status.Conditions = []operatorv1.OperatorCondition{
 		{Type: "EtcdBackupsCurrent", Message: "a: last good backup x\nb: last good backup y"}, {Type: "EtcdDatabaseFillsUp", Message: "the database is full in 6 days"},
+		{Type: "DefragControllerProgressing", Message: "a waits for b"},
 	}
 	e := New(in)
-	for _, line := range []string{"\n  backups           a: last good backup x; b: last good backup y\n", "\n  space             the database is full in 6 days\n"} {
+	for _, line := range []string{"\n  backups           a: last good backup x; b: last good backup y\n", "\n  space             the database is full in 6 days; a waits for b\n"} {
 		if text := e.Text(); !strings.Contains(text, line) {
 			t.Errorf("%q is missing: %s", line, text)
 		}

@@ -107,7 +107,7 @@ type Facts struct {
 	ManagementState Text `json:"managementState"`
 	// Backups names the last good backup of each node.
 	Backups Text `json:"backups"`
-	// Space says when the database will be full, and what fills it.
+	// Space says when the database will be full, what fills it, and what a defragmentation waits for.
 	Space Text `json:"space"`
 }
 

@@ -4,8 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
@@ -91,7 +93,7 @@ func encode(document *explain.Explanation, format string) ([]byte, error) {
 	return text, err
 }
 
-// fromDirectory returns what the operator published before a directory was gathered. Where none writes, the files are judged.
+// fromDirectory returns what the operator published before a directory was gathered. Without that, it judges the files.
 func fromDirectory(path string) (*explain.Explanation, error) {
 	if path == "" {
 		return nil, nil
@@ -100,13 +102,9 @@ func fromDirectory(path string) (*explain.Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
-	etcd := gathered.Objects.Etcd
-	if etcd.Exists.Holds() && !explain.Stopped(etcd.Value.Spec.ManagementState) && !gathered.OperatorGone {
-		for i := range gathered.ConfigMaps {
-			if gathered.ConfigMaps[i].Name == explain.ConfigMap {
-				return documentIn(&gathered.ConfigMaps[i])
-			}
-		}
+	published, unreadable := publishedIn(gathered)
+	if published != nil {
+		return published, nil
 	}
 	snapshot, faults := observe.Snapshot(observe.Pass{
 		At: gathered.At, Objects: gathered.Objects, Etcd: gathered.Etcd, OperatorVersion: gathered.OperatorVersion,
@@ -119,6 +117,29 @@ func fromDirectory(path string) (*explain.Explanation, error) {
 	for _, w := range gathered.Warnings {
 		in.Warnings = append(in.Warnings, explain.Warning{Reason: w.Reason, Message: w.Message})
 	}
+	if unreadable != nil {
+		in.Warnings = append(in.Warnings, explain.Warning{Reason: explain.InputUnreadable, Message: unreadable.Error()})
+	}
 	document := explain.New(in)
 	return &document, nil
+}
+
+// publishedIn returns the operator's document; nil if there is none, or if the operator was not allowed to keep it current.
+func publishedIn(gathered *mustgather.Gathered) (*explain.Explanation, error) {
+	etcd := gathered.Objects.Etcd
+	i := slices.IndexFunc(gathered.ConfigMaps, func(c corev1.ConfigMap) bool { return c.Name == explain.ConfigMap })
+	if i < 0 || !etcd.Exists.Holds() || explain.Stopped(etcd.Value.Spec.ManagementState) {
+		return nil, nil
+	}
+	document, err := documentIn(&gathered.ConfigMaps[i])
+	if err != nil || !gathered.OperatorGone {
+		return document, err
+	}
+	age := "some time"
+	if document.ObservedAt != nil && gathered.At.After(*document.ObservedAt) {
+		age = gathered.At.Sub(*document.ObservedAt).Round(time.Second).String()
+	}
+	document.Warnings = append(document.Warnings, explain.Warning{Reason: explain.OperatorNotRunning,
+		Message: "the operator does not run; it wrote this " + age + " before the files were gathered; see the pods of " + operatorNamespace})
+	return document, nil
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -113,12 +114,13 @@ func TestAMustGatherHasWhatTheOperatorPublished(t *testing.T) {
 	const operatorPods = mustgathertest.Image + "/namespaces/openshift-etcd-operator/core/pods.yaml"
 	const etcd = mustgathertest.Image + "/cluster-scoped-resources/operator.openshift.io/etcds/cluster.yaml"
 	for name, test := range map[string]struct {
-		change func(files map[string]string)
-		source string
+		change          func(files map[string]string)
+		source, warning string
 	}{
-		"an operator that ran":   {func(map[string]string) {}, "live"},
-		"one that was gone":      {func(f map[string]string) { f[operatorPods] = "items: []\nkind: PodList\n" }, "directory"},
-		"one that wrote nothing": {func(f map[string]string) { f[etcd] = strings.Replace(f[etcd], ": Managed", ": Unmanaged", 1) }, "directory"},
+		"an operator that ran":   {func(map[string]string) {}, "live", ""},
+		"one that was gone":      {func(f map[string]string) { f[operatorPods] = "items: []\nkind: PodList\n" }, "live", explain.OperatorNotRunning},
+		"one that wrote nothing": {func(f map[string]string) { f[etcd] = strings.Replace(f[etcd], ": Managed", ": Unmanaged", 1) }, "directory", ""},
+		"a damaged document":     {func(f map[string]string) { f[folder] = strings.Replace(f[folder], `"kind"`, "kind", 1) }, "directory", explain.InputUnreadable},
 	} {
 		var got explain.Explanation
 		if err := json.Unmarshal([]byte(run(t, "json", func(f map[string]string) { f[folder] = string(list); test.change(f) })), &got); err != nil {
@@ -126,6 +128,9 @@ func TestAMustGatherHasWhatTheOperatorPublished(t *testing.T) {
 		}
 		if got.Source != test.source {
 			t.Errorf("%s: the source is %s", name, got.Source)
+		}
+		if !strings.Contains(fmt.Sprint(got.Warnings), test.warning) {
+			t.Errorf("%s: the warnings are %v", name, got.Warnings)
 		}
 	}
 }

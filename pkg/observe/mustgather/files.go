@@ -157,6 +157,9 @@ func readFolder(name string) ([]file, error) {
 				}
 			}
 			return fs.SkipDir
+		case err != nil && name != ".":
+			// Such as lost+found.
+			return fs.SkipDir
 		case err != nil:
 			return err
 		case entry.IsDir() && inside && !leadsToPart(below):
