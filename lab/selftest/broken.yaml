@@ -100,7 +100,7 @@
   changes:
   - function: pkg/decide/rollout.draft.isCurrent
     begin: |
-      if !p.guardHolds(n.Node) {
+      if !p.Guarded(n.Node) {
         return false
       }
   - function: pkg/decide/rollout.draft.survivors

@@ -26,9 +26,9 @@ func TestWhoJoinsNext(t *testing.T) {
 		"a Machine without a node is none": {[]factstest.Edit{factstest.NewMachine(factstest.D), factstest.Deleting(factstest.A)}, ""},
 	} {
 		d := decide.About(factstest.New(test.edits...)).Membership
-		joins, ok := decide.Joining(&d)
-		if joins.Reason != test.want || ok != (test.want != "") {
-			t.Errorf("%s: %v %+v", name, ok, joins)
+		joins := decide.Joining(&d)
+		if joins.Reason != test.want {
+			t.Errorf("%s: %+v", name, joins)
 		}
 	}
 }

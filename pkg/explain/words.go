@@ -137,7 +137,7 @@ func (b *builder) apiServer(node string) string {
 
 // replacement says what keeps a replacement that is there from voting; nothing where there is none.
 func (b *builder) replacement(f reason.Finding) string {
-	if joins, ok := decide.Joining(&b.Membership); ok && f.Reason == reason.WaitingForReplacementVoter {
+	if joins := decide.Joining(&b.Membership); joins.Reason != "" && f.Reason == reason.WaitingForReplacementVoter {
 		return "; " + b.finding(joins).String()
 	}
 	if m := b.withoutNode(); m != nil {
@@ -222,7 +222,7 @@ func (b *builder) unstarted(f reason.Finding) bool {
 
 // unblock says what a person can do about a finding, in the order in which it should be tried.
 func (b *builder) unblock(f reason.Finding) string {
-	if joins, ok := decide.Joining(&b.Membership); ok && f.Reason == reason.WaitingForReplacementVoter {
+	if joins := decide.Joining(&b.Membership); joins.Reason != "" && f.Reason == reason.WaitingForReplacementVoter {
 		return b.unblock(joins)
 	}
 	what, m := b.careful(f), b.withoutNode()

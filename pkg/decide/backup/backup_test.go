@@ -62,15 +62,15 @@ func TestWhenAHostMakesABackup(t *testing.T) {
 		if test.free == 0 {
 			s.Disk.Free = 50 * gib
 		}
-		makes, why := Decide(s)
-		if why.Reason != test.want || makes != (test.want == reason.BackupDue) {
-			t.Errorf("%s: got %t, %s, want %s", name, makes, why.Reason, test.want)
+		why := Decide(s)
+		if why.Reason != test.want {
+			t.Errorf("%s: got %s, want %s", name, why.Reason, test.want)
 		}
 		if why.Reason == reason.BackupWaitsForRoom && (why.Have != 3071 || why.Need != 3073) {
 			t.Errorf("%s: got %+v", name, why)
 		}
 		reasontest.Complete(t, why)
-		if doubt := Doubt(s.Member); (doubt == nil) != (s.Member == well) {
+		if doubt := Doubt(s.Member); (doubt.Reason == "") != (s.Member == well) {
 			t.Errorf("%s: a person's backup is marked with %v", name, doubt)
 		}
 	}
@@ -132,7 +132,7 @@ func judge(t *testing.T, now time.Time, backups []Backup, disk Disk) {
 	if !fits(gone) && len(gone) < len(backups)-1 {
 		t.Fatalf("%s: more could go, and has to", world)
 	}
-	if (tight != nil) != (disk.Bytes/10 < gib) {
+	if (tight.Reason != "") != (disk.Bytes/10 < gib) {
 		t.Fatalf("%s: it is said if the newest one alone is too large", world)
 	}
 	if i := slices.IndexFunc(backups, func(b Backup) bool { return b.Proved }); i >= 0 && len(gone) < len(backups)-1 && slices.Contains(gone, backups[i].Name) {
@@ -276,8 +276,8 @@ func TestWhichHostMakesARequestedBackup(t *testing.T) {
 func TestANewBackupThatTakesMoreThanItsShareIsNamed(t *testing.T) {
 	// Its name was taken, so it has the next second.
 	made := Backup{Name: "made", Time: noon.Add(time.Second), Bytes: 10 * gib}
-	for size, want := range map[int64]*reason.Finding{
-		100 * gib: nil,
+	for size, want := range map[int64]reason.Finding{
+		100 * gib: {},
 		99 * gib:  {Reason: reason.BackupExceedsShare, Subject: "made", Have: 10240, Need: 10137},
 	} {
 		gone, tight := Prune(noon, []Backup{made}, "made", Disk{Bytes: size, Free: 50 * gib}, gib)

@@ -56,18 +56,18 @@ type Situation struct {
 	Database int64
 }
 
-// Decide returns whether the host makes a backup now, and why.
-func Decide(s Situation) (bool, reason.Finding) {
+// Decide returns BackupDue if the host makes a backup now, or else why it makes none.
+func Decide(s Situation) reason.Finding {
 	if !s.isDue() {
-		return false, reason.Finding{Reason: reason.BackupsCurrent}
+		return reason.Finding{Reason: reason.BackupsCurrent}
 	}
-	if doubt := Doubt(s.Member); doubt != nil {
-		return false, *doubt
+	if doubt := Doubt(s.Member); doubt.Reason != "" {
+		return doubt
 	}
 	if need := (1 + Free) * s.Database; s.Disk.Free < need {
-		return false, reason.Finding{Reason: reason.BackupWaitsForRoom, Have: mebibytes(s.Disk.Free), Need: mebibytes(need) + 1}
+		return reason.Finding{Reason: reason.BackupWaitsForRoom, Have: mebibytes(s.Disk.Free), Need: mebibytes(need) + 1}
 	}
-	return true, reason.Finding{Reason: reason.BackupDue}
+	return reason.Finding{Reason: reason.BackupDue}
 }
 
 // turn returns when the member's last turn was: all take turns within each period.
@@ -91,30 +91,30 @@ func (s Situation) isDue() bool {
 	return true
 }
 
-// Late says that a node has missed backups, whatever it tells itself; nil if it has not. newest is when its last good one was made; zero
+// Late says that a node has missed backups, whatever it tells itself; the zero Finding if it has not. newest is when its last good one was made; zero
 // if it has none.
-func Late(now time.Time, node string, newest time.Time) *reason.Finding {
+func Late(now time.Time, node string, newest time.Time) reason.Finding {
 	if now.Sub(newest) <= 2*Every {
-		return nil
+		return reason.Finding{}
 	}
 	since := "it began"
 	if !newest.IsZero() {
 		since = newest.UTC().Format(time.RFC3339)
 	}
-	return &reason.Finding{Reason: reason.BackupLate, Subject: node, Other: since}
+	return reason.Finding{Reason: reason.BackupLate, Subject: node, Other: since}
 }
 
-// Doubt returns why the data of a member may not be those of the cluster; nil if they are.
-func Doubt(m Member) *reason.Finding {
+// Doubt returns why the data of a member may not be those of the cluster; the zero Finding if they are.
+func Doubt(m Member) reason.Finding {
 	switch {
 	case !m.Runs.Holds():
-		return &reason.Finding{Reason: reason.BackupOfStoppedMember}
+		return reason.Finding{Reason: reason.BackupOfStoppedMember}
 	case !m.Current.Holds():
-		return &reason.Finding{Reason: reason.BackupOfLateMember}
+		return reason.Finding{Reason: reason.BackupOfLateMember}
 	case !m.Corrupt.Fails():
-		return &reason.Finding{Reason: reason.BackupOfCorruptMember}
+		return reason.Finding{Reason: reason.BackupOfCorruptMember}
 	}
-	return nil
+	return reason.Finding{}
 }
 
 func mebibytes(bytes int64) int {

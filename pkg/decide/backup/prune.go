@@ -13,7 +13,7 @@ import (
 // all of them may.
 //
 // The older the backups, the wider apart they are. With room for ten they reach back five days, with room for all eleven.
-func Prune(now time.Time, backups []Backup, made string, disk Disk, database int64) (gone []string, tight *reason.Finding) {
+func Prune(now time.Time, backups []Backup, made string, disk Disk, database int64) (gone []string, tight reason.Finding) {
 	var used int64
 	for _, b := range backups {
 		used += b.Bytes
@@ -37,7 +37,7 @@ func Prune(now time.Time, backups []Backup, made string, disk Disk, database int
 		}
 	}
 	if used > disk.Bytes/Share {
-		tight = &reason.Finding{Reason: reason.BackupExceedsShare, Subject: made, Have: mebibytes(used), Need: mebibytes(disk.Bytes / Share)}
+		tight = reason.Finding{Reason: reason.BackupExceedsShare, Subject: made, Have: mebibytes(used), Need: mebibytes(disk.Bytes / Share)}
 	}
 	return gone, tight
 }

@@ -61,7 +61,7 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 		return wait(reason.Finding{Reason: reason.DefragmentationOff, Subject: m.Label()})
 	}
 	for _, voter := range v.SortedMembers {
-		if !voter.Learner && !staysUp(v, voter) {
+		if !voter.Learner && !v.StaysUp(voter) {
 			return wait(reason.Finding{Reason: reason.DefragmentationWaitsForVoter, Subject: m.Label(), Other: voter.Label()})
 		}
 	}
@@ -95,12 +95,6 @@ func next(v *facts.View) *facts.HostedMember {
 		}
 	}
 	return leader
-}
-
-// staysUp: the voter answers, and no drain can take it from its node unnoticed.
-func staysUp(v *facts.View, m *facts.HostedMember) bool {
-	return m.IsHealthy() && m.NodePresent() && m.Node.Ready.Holds() && !m.Node.Cordoned && v.GuardList.Holds() &&
-		slices.ContainsFunc(v.SortedGuards, func(g *facts.Guard) bool { return g.Node == m.NodeName && g.Ready && !g.Deleting })
 }
 
 // successor returns the first other voter by name. All of them are healthy, and stay.

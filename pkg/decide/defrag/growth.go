@@ -25,9 +25,9 @@ type Content struct {
 	Stored map[string]int64
 }
 
-// FillsUp says when the database will be full, and which objects fill it (rule R18.3); nil if that is not in sight. room is how many
+// FillsUp says when the database will be full, and which objects fill it (rule R18.3); the zero Finding if that is not in sight. room is how many
 // bytes are left. earlier are from old to new: the one of a day before counts, or the oldest.
-func FillsUp(now Content, earlier []Content, room int64) *reason.Finding {
+func FillsUp(now Content, earlier []Content, room int64) reason.Finding {
 	var before Content
 	var span time.Duration
 	for _, c := range earlier {
@@ -44,7 +44,7 @@ func FillsUp(now Content, earlier []Content, room int64) *reason.Finding {
 		all += bytes
 	}
 	if span == 0 || room <= 0 || all <= room/foresight {
-		return nil
+		return reason.Finding{}
 	}
 	var named []string
 	for _, name := range slices.SortedFunc(maps.Keys(grown), func(a, b string) int { return cmp.Or(cmp.Compare(grown[b], grown[a]), cmp.Compare(a, b)) }) {
@@ -57,5 +57,5 @@ func FillsUp(now Content, earlier []Content, room int64) *reason.Finding {
 	if hours >= 48 {
 		left = fmt.Sprintf("%.0f days", hours/24)
 	}
-	return &reason.Finding{Reason: reason.DatabaseFillsUp, Subject: strings.Join(named, ", "), Other: left}
+	return reason.Finding{Reason: reason.DatabaseFillsUp, Subject: strings.Join(named, ", "), Other: left}
 }

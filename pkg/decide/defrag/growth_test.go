@@ -39,8 +39,8 @@ func TestADatabaseThatFillsUpIsToldWithWhatFillsIt(t *testing.T) {
 		"the limit is not known":                {[]Content{stored(day, 100, 50, 10)}, stored(0, 400, 50, 10), -400, ""},
 	} {
 		finding, got := FillsUp(test.now, test.earlier, test.room*mib), ""
-		if finding != nil {
-			reasontest.Complete(t, *finding)
+		if finding.Reason != "" {
+			reasontest.Complete(t, finding)
 			got = finding.Message()
 		}
 		if got != test.want {

@@ -1,5 +1,7 @@
 package facts
 
+import "slices"
+
 // CordonedBeside returns the cordoned control-plane Node because of which the Machine API does not begin to drain the Node of
 // a Machine, or "" when there is none: it drains one of the control plane at a time, and takes a cordoned one for that
 // (machine-api-operator, isDrainAllowed). A Node that is cordoned itself is drained all the same,
@@ -15,4 +17,15 @@ func (v *View) CordonedBeside(m *Machine) NodeName {
 		}
 	}
 	return ""
+}
+
+// StaysUp reports whether a member is healthy, and no drain can take it while the budget is closed (rules R8.2, R18.1).
+func (v *View) StaysUp(m *HostedMember) bool {
+	return m.IsHealthy() && m.NodePresent() && m.Node.Ready.Holds() && !m.Node.Cordoned && v.Guarded(m.NodeName)
+}
+
+// Guarded reports whether a drain of the node must ask the budget. The API server may evict a guard that is not Ready although
+// the budget has just been closed.
+func (v *View) Guarded(node NodeName) bool {
+	return v.GuardList.Holds() && slices.ContainsFunc(v.SortedGuards, func(g *Guard) bool { return g.Node == node && g.Ready && !g.Deleting })
 }

@@ -300,25 +300,13 @@ func (p *draft) survivors(except facts.NodeName) (count int, missing string) {
 	for _, m := range p.SortedMembers {
 		switch {
 		case m.Learner || m.NodeName == except:
-		case p.staysUp(m):
+		case p.StaysUp(m) && !freeToGo(m.Machine):
 			count++
 		case missing == "":
 			missing = m.Label()
 		}
 	}
 	return count, missing
-}
-
-func (p *draft) staysUp(m *facts.HostedMember) bool {
-	return m.IsHealthy() && m.NodePresent() && m.Node.Ready.Holds() && !m.Node.Cordoned && !freeToGo(m.Machine) && p.guardHolds(m.NodeName)
-}
-
-// guardHolds: a drain of the node must ask the closed budget. A guard that is not ready is let go by what was computed
-// earlier, and one that has not begun or has ended without asking.
-func (p *draft) guardHolds(node facts.NodeName) bool {
-	return p.GuardList.Holds() && slices.ContainsFunc(p.SortedGuards, func(g *facts.Guard) bool {
-		return g.Node == node && g.Ready && !g.Deleting
-	})
 }
 
 // freeToGo: the Machine is deleting and nothing of etcd's holds it, since its hook is gone or somebody else's (rule R4.2), or

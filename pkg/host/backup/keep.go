@@ -90,8 +90,7 @@ func (c Config) backUpIfDue(ctx context.Context, from source, folder string) err
 	if err != nil {
 		return err
 	}
-	may, finding := decide.Decide(s)
-	if !may {
+	if finding := decide.Decide(s); finding.Reason != reason.BackupDue {
 		if finding.Reason == reason.BackupsCurrent {
 			return nil
 		}
@@ -108,10 +107,7 @@ func (c Config) backUpIfDue(ctx context.Context, from source, folder string) err
 	s.Disk.Free -= made.bytes()
 	gone, tight := decide.Prune(c.Now(), append(s.Backups, list([]Backup{made}, "")...), made.Manifest.Name, s.Disk, from.database)
 	err = drop(folder, gone)
-	outcome := reason.Finding{Reason: reason.BackupsCurrent}
-	if tight != nil {
-		outcome = *tight
-	}
+	outcome := cmp.Or(tight, reason.Finding{Reason: reason.BackupsCurrent})
 	space := fillsUp(all, made, from.room)
 	return errors.Join(err, c.updateStatus(ctx, folder, func(s *Status) { s.Outcome, s.Space = say(outcome, nil), space }))
 }
@@ -132,8 +128,8 @@ func fillsUp(earlier []Backup, made Backup, room int64) Outcome {
 	for _, b := range append(earlier, made) {
 		contents = append(contents, defrag.Content{Time: b.Manifest.Time, Stored: b.Manifest.Stored})
 	}
-	if finding := defrag.FillsUp(contents[len(earlier)], contents[:len(earlier)], room); finding != nil {
-		return say(*finding, nil)
+	if finding := defrag.FillsUp(contents[len(earlier)], contents[:len(earlier)], room); finding.Reason != "" {
+		return say(finding, nil)
 	}
 	return Outcome{}
 }
@@ -159,8 +155,8 @@ func TakeForSchedule(ctx context.Context, c Config, folder string, most int, byt
 
 func (c Config) takeForSchedule(ctx context.Context, from source, folder string, most int, bytes int64) (Backup, error) {
 	// It would take the place of a good one (rule R16.3).
-	if doubt := decide.Doubt(from.Member); doubt != nil {
-		return Backup{}, errors.New(say(*doubt, from.silence).Message)
+	if doubt := decide.Doubt(from.Member); doubt.Reason != "" {
+		return Backup{}, errors.New(say(doubt, from.silence).Message)
 	}
 	made, err := c.take(ctx, from, folder, true)
 	if err != nil {

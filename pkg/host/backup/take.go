@@ -128,7 +128,7 @@ func (t *taking) begin(context.Context) error {
 	t.manifest.Cluster = strconv.FormatUint(t.from.header.ClusterID, 16)
 	t.manifest.Member = t.from.header.Member.String()
 	mark := ""
-	if doubt := decide.Doubt(t.from.Member); doubt != nil {
+	if doubt := decide.Doubt(t.from.Member); doubt.Reason != "" {
 		t.manifest.Doubt, mark = doubt.Reason, doubtful
 		fmt.Fprintf(t.Log, "this backup is marked, since %s\n", doubt.Message())
 	}

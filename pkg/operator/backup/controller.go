@@ -106,8 +106,8 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 		}
 		lines = append(lines, fmt.Sprintf("%s: last good backup %s, last one restored in a trial %s", node, made, proved))
 		r.Findings = append(r.Findings, findings(string(node), &status)...)
-		if late := decide.Late(c.Clock.Now(), string(node), newest); late != nil {
-			r.Findings = append(r.Findings, pass.Say(*late)...)
+		if late := decide.Late(c.Clock.Now(), string(node), newest); late.Reason != "" {
+			r.Findings = append(r.Findings, pass.Say(late)...)
 		}
 	}
 	c.current.Message = strings.Join(lines, "\n")

@@ -84,7 +84,7 @@ func say(p *pass.Pass, f reason.Finding) pass.Line {
 	if f.Reason != reason.WaitingForReplacementVoter {
 		return line
 	}
-	if joins, found := decide.Joining(&p.Membership); found {
+	if joins := decide.Joining(&p.Membership); joins.Reason != "" {
 		line.Text = f.Message() + "; " + pass.Sentence(joins)
 		if joins.Reason == reason.VoterNotHealthy {
 			line.Reason = string(joins.Reason)
