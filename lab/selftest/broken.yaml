@@ -135,7 +135,7 @@
   rule: R6.1
   about: a dead member waits for its replacement, which cannot join beside it
   changes: &dead-waits
-  - function: pkg/decide/membership.draft.isDeadLongEnough
+  - function: pkg/decide/membership.draft.mustBeDeadLongEnough
     begin: |
       if p.HealthyVoters < p.Desired.Replicas {
         return about(m, reason.WaitingToConfirmMemberIsDead)
@@ -387,7 +387,7 @@
   rule: R6.1
   about: a Node that is gone does not tell that its host is
   changes:
-  - function: pkg/decide/membership.draft.isDeadLongEnough
+  - function: pkg/decide/membership.draft.mustBeDeadLongEnough
     begin: return lasts(m, m.UnhealthyFor, deadAfterRestart, reason.WaitingToConfirmMemberIsDead)
   breaks: is gone [L1]
 - scenario: two-operators
@@ -434,7 +434,7 @@
   rule: R17.4
   about: a member whose data are damaged is removed as early as one that has none
   changes:
-  - function: pkg/decide/membership.isBrokenLongEnough
+  - function: pkg/decide/membership.mustBeBrokenLongEnough
     begin: return lasts(m, m.UnhealthyFor, mendLostAfter, reason.WaitingToMendMember)
   breaks: "did not hold all the time: len(members) == 3"
 - scenario: install

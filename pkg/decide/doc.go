@@ -11,5 +11,7 @@
 // They share package facts (what was seen) and package reason (what is said). The guard is asked
 // last, since it closes its budget for the node whose voter is about to be away.
 //
+// Packages backup, certificates and restore are cores too. They judge other facts, so their users ask them directly.
+//
 // Nothing below this folder writes, logs, or reads an API, a file or a clock.
 package decide

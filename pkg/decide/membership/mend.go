@@ -21,7 +21,7 @@ func hasLostData(m *facts.HostedMember) bool {
 
 // considerBroken judges a member that can only join anew, since it has lost its data (rule R17.4). Its host waits for its removal.
 func (p *draft) considerBroken(m *facts.HostedMember) {
-	p.removeIf(m, reason.RemovingMemberWithoutData, p.removalsMayBegin, isUnhealthy, p.otherVotersHealthy, isBrokenLongEnough, p.quorumAgrees)
+	p.removeIf(m, reason.RemovingMemberWithoutData, p.removalsMayBegin, mustBeUnhealthy, p.otherVotersHealthy, mustBeBrokenLongEnough, p.quorumAgrees)
 }
 
 // otherVotersHealthy: if another one is down too, the fault may be elsewhere, and the data of this one may be needed.
@@ -34,7 +34,7 @@ func (p *draft) otherVotersHealthy(m *facts.HostedMember) reason.Finding {
 	return reason.Finding{}
 }
 
-func isBrokenLongEnough(m *facts.HostedMember) reason.Finding {
+func mustBeBrokenLongEnough(m *facts.HostedMember) reason.Finding {
 	must := mendLostAfter
 	if m.Node.Etcd.DataDamaged {
 		must = mendDamagedAfter

@@ -40,7 +40,7 @@ func (p *draft) considerRemovals() {
 			p.considerReplaced(m)
 		default:
 			// Rule R6.1. It asks for no replacement, which could not join beside a dead voter (L2).
-			p.removeIf(m, reason.RemovingDeadMember, p.removalsMayBegin, isUnhealthy, hasSecondWitness, p.isDeadLongEnough, p.quorumAgrees)
+			p.removeIf(m, reason.RemovingDeadMember, p.removalsMayBegin, mustBeUnhealthy, mustHaveSecondWitness, p.mustBeDeadLongEnough, p.quorumAgrees)
 		}
 	}
 }
@@ -49,17 +49,17 @@ func (p *draft) considerRemovals() {
 func (p *draft) considerOrphan(m *facts.HostedMember) {
 	switch {
 	case m.Learner:
-		p.removeIf(m, reason.RemovingOrphanLearner, p.removalsMayBegin, isUnclaimedLearner, p.isOrphanByNodesAlone, p.quorumAgrees)
+		p.removeIf(m, reason.RemovingOrphanLearner, p.removalsMayBegin, mustBeUnclaimedLearner, p.mustBeOrphanByNodesAlone, p.quorumAgrees)
 	case m.IsHealthy():
 		p.refuseAndWarn(m, about(m, reason.HealthyOrphanVoter))
 	default:
-		p.removeIf(m, reason.RemovingOrphanVoter, p.removalsMayBegin, isUnhealthy, isDeadOrphan, p.isOrphanByNodesAlone, p.quorumAgrees)
+		p.removeIf(m, reason.RemovingOrphanVoter, p.removalsMayBegin, mustBeUnhealthy, mustBeDeadOrphan, p.mustBeOrphanByNodesAlone, p.quorumAgrees)
 	}
 }
 
 // considerBootstrap judges the member that the installer began with. It has neither Machine nor Node by its nature (rule R15.2).
 func (p *draft) considerBootstrap(m *facts.HostedMember) {
-	p.removeIf(m, reason.RemovingBootstrapMember, p.installerIsDone, p.nodesHaveVoters, isKnown, p.quorumAgrees)
+	p.removeIf(m, reason.RemovingBootstrapMember, p.installerIsDone, p.nodesHaveVoters, mustHaveKnownHealth, p.quorumAgrees)
 }
 
 // removeIf allows a removal if every condition holds. Otherwise it refuses it with the first objection.
@@ -172,32 +172,32 @@ func (p *draft) nodesHaveVoters(m *facts.HostedMember) reason.Finding {
 	return reason.Finding{}
 }
 
-func isKnown(m *facts.HostedMember) reason.Finding {
+func mustHaveKnownHealth(m *facts.HostedMember) reason.Finding {
 	if m.IsHealthy() {
 		return reason.Finding{}
 	}
-	return isUnhealthy(m)
+	return mustBeUnhealthy(m)
 }
 
-// isUnhealthy: the probe failed. Alarm CORRUPT alone is no death, and unknown health proves nothing (rule R10.1).
-func isUnhealthy(m *facts.HostedMember) reason.Finding {
+// mustBeUnhealthy: the probe failed. Alarm CORRUPT alone is no death, and unknown health proves nothing (rule R10.1).
+func mustBeUnhealthy(m *facts.HostedMember) reason.Finding {
 	if m.Health != facts.Unhealthy {
 		return about(m, reason.MemberHealthUnknown)
 	}
 	return reason.Finding{}
 }
 
-// hasSecondWitness: the operator's own probe may have failed alone (rule R6.1).
-func hasSecondWitness(m *facts.HostedMember) reason.Finding {
+// mustHaveSecondWitness: the operator's own probe may have failed alone (rule R6.1).
+func mustHaveSecondWitness(m *facts.HostedMember) reason.Finding {
 	if !m.DownBesidesProbe(m.Node) {
 		return reason.Finding{Reason: reason.WaitingForSecondWitness, Subject: m.Label(), Other: string(m.NodeName)}
 	}
 	return reason.Finding{}
 }
 
-// isDeadLongEnough: a restart or an install is not a death, and a cordoned node is probably being rebooted by somebody.
+// mustBeDeadLongEnough: a restart or an install is not a death, and a cordoned node is probably being rebooted by somebody.
 // Neither matters once the host is gone or nobody misses the vote (rule R6.1).
-func (p *draft) isDeadLongEnough(m *facts.HostedMember) reason.Finding {
+func (p *draft) mustBeDeadLongEnough(m *facts.HostedMember) reason.Finding {
 	wait := deadAfterRestart
 	switch {
 	case m.NodeGone(), m.Machine.Phase == "Failed", p.HealthyVoters >= p.Desired.Replicas:
@@ -208,16 +208,16 @@ func (p *draft) isDeadLongEnough(m *facts.HostedMember) reason.Finding {
 	return lasts(m, m.UnhealthyFor, wait, reason.WaitingToConfirmMemberIsDead)
 }
 
-func isDeadOrphan(m *facts.HostedMember) reason.Finding {
+func mustBeDeadOrphan(m *facts.HostedMember) reason.Finding {
 	return lasts(m, m.UnhealthyFor, deadAtOnce, reason.WaitingToConfirmMemberIsDead)
 }
 
-func isUnclaimedLearner(m *facts.HostedMember) reason.Finding {
+func mustBeUnclaimedLearner(m *facts.HostedMember) reason.Finding {
 	return lasts(m, m.UnclaimedFor, orphanLearnerAfter, reason.WaitingToConfirmOrphan)
 }
 
-// isOrphanByNodesAlone: without a functional Machine API only Nodes speak for a member, so they get more time (rule R2.3).
-func (p *draft) isOrphanByNodesAlone(m *facts.HostedMember) reason.Finding {
+// mustBeOrphanByNodesAlone: without a functional Machine API only Nodes speak for a member, so they get more time (rule R2.3).
+func (p *draft) mustBeOrphanByNodesAlone(m *facts.HostedMember) reason.Finding {
 	if !p.MachineAPI.Fails() {
 		return reason.Finding{}
 	}

@@ -27,7 +27,7 @@ func (p *draft) considerReplaced(m *facts.HostedMember) {
 	p.removeUnless(m, no, reason.RemovingReplacedMember)
 }
 
-// planEndpoints says what ConfigMap etcd-endpoints is to name although voter m is there: each change of it restarts the API
+// planEndpoints decides whether ConfigMap etcd-endpoints drops voter m before m is removed. Each change of it restarts the API
 // servers. If m can go now, it is dropped, of several the one that goes first (rule R6.6). If it goes soon, the ConfigMap stays
 // as it is, as long as it names voters enough for rule R6.2 without m.
 func (p *draft) planEndpoints(m *facts.HostedMember, now bool) {

@@ -272,7 +272,7 @@ func (n *revisionNode) isDown() bool {
 	return n.voter.Health == facts.Unhealthy && n.voter.DownBesidesProbe(n.node)
 }
 
-// other returns the first node but one that hosts a voter, or may host one, and of which something is so. Nobody waits for a
+// other returns the first other node that hosts a voter, or may host one, and of which something is so. Nobody waits for a
 // node that is lost: its voter counts as down.
 func (p *draft) other(name facts.NodeName, is func(*revisionNode) bool) facts.NodeName {
 	for i := range p.nodes {

@@ -253,7 +253,7 @@ func TestALogThatCannotBeReadIsAnError(t *testing.T) {
 // etcd does not start if the copy that it makes finds no room.
 func TestAFullDiskKeepsEtcdFromDefragmenting(t *testing.T) {
 	c := Config{DataDirectory: t.TempDir()}
-	if c.hasRoomForCopy() {
+	if c.defragThreshold() != "" {
 		t.Error("there is no database yet")
 	}
 	path := filepath.Join(c.DataDirectory, "member", "snap", "db")
@@ -270,7 +270,7 @@ func TestAFullDiskKeepsEtcdFromDefragmenting(t *testing.T) {
 		if err := errors.Join(os.WriteFile(path, nil, 0o600), os.Truncate(path, size)); err != nil {
 			t.Fatal(err)
 		}
-		if got := c.hasRoomForCopy(); got != want {
+		if got := c.defragThreshold() != ""; got != want {
 			t.Errorf("a database of %d bytes with %d free: got %t", size, free, got)
 		}
 	}

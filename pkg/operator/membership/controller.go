@@ -84,7 +84,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 		err = now.WhyNotConfirmed()
 	}
 	if err != nil {
-		return leave(d, err, r)
+		return postpone(d, err, r)
 	}
 	change := etcdclient.Change{
 		Endpoints: p.Endpoints, Through: through,
@@ -96,7 +96,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 		}
 		// That may have taken seconds.
 		if err := cmp.Or(c.MayWrite(ctx), c.CheckAge(p)); err != nil {
-			return leave(d, err, r)
+			return postpone(d, err, r)
 		}
 	}
 	return c.conclude(ctx, p, c.send(ctx, func(ctx context.Context) error { return c.change(ctx, change, d) }), r)
@@ -111,8 +111,8 @@ func waitFor(d *membership.Decision, why reason.Reason) reason.Finding {
 	return reason.Finding{Reason: why, Subject: d.Subject}
 }
 
-// leave leaves a change to the next pass.
-func leave(d *membership.Decision, err error, r *pass.Result) (wait reason.Finding) {
+// postpone leaves a change to the next pass.
+func postpone(d *membership.Decision, err error, r *pass.Result) (wait reason.Finding) {
 	r.Fail(err)
 	if outdated, ok := errors.AsType[pass.Outdated](err); ok {
 		wait = waitFor(d, reason.DecidedAnew)
@@ -164,7 +164,7 @@ func (c *controller) change(ctx context.Context, change etcdclient.Change, d *me
 	}
 }
 
-// refusals are etcd's answers that a wait answers: nothing was changed, and asking again later is all there is to do.
+// refusals are errors of etcd that mean: nothing was changed, try again later.
 var refusals = []error{etcdclient.ErrNotInSync, etcdclient.ErrQuorumAtRisk, etcdclient.ErrTooManyLearners}
 
 // conclude says what the answer to a change means.
@@ -191,9 +191,9 @@ func (c *controller) conclude(ctx context.Context, p *pass.Pass, err error, r *p
 		if len(c.existing.changed(map[string]string{d.PeerURL: message}, c.Clock.Now())) > 0 {
 			c.record(p, d.Machine, eventAlreadyAdded, message)
 		}
-		return leave(d, pass.Outdated(message), r)
+		return postpone(d, pass.Outdated(message), r)
 	case errors.Is(err, etcdclient.ErrSetChanged), errors.Is(err, etcdclient.ErrMemberNotFound), errors.Is(err, etcdclient.ErrNotLearner):
-		return leave(d, pass.Outdated("etcd's member list is not the one that was judged"), r)
+		return postpone(d, pass.Outdated("etcd's member list is not the one that was judged"), r)
 	}
 	for _, refusal := range refusals {
 		if errors.Is(err, refusal) {

@@ -108,10 +108,10 @@ func (r *runner) sync(ctx context.Context, syncContext factory.SyncContext) erro
 		r.conclude(ctx, p, r.Act(ctx, p))
 	}
 	r.awaitNext(syncContext)
+	// ApplyOperatorStatus compares too, but that would take a quarter of the operator's processor time.
 	if len(r.conditions) == 0 || slices.Equal(r.conditions, r.written) && shows(status, r.written) {
 		return nil
 	}
-	// It would notice that nothing changes, but that takes a quarter of the operator's processor time.
 	if err := r.Client.ApplyOperatorStatus(ctx, r.Name, applied(r.conditions)); err != nil {
 		return fmt.Errorf("write conditions of %s: %w", r.Name, err)
 	}
