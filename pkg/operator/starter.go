@@ -3,7 +3,6 @@ package operator
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -55,10 +54,8 @@ const name = "etcd"
 const operandNamespace = "openshift-etcd"
 
 const (
-	// Degraded shows on the ClusterOperator after this long, and everything else that is not as it should be after the
-	// other (rule R9.2).
+	// Degraded shows on the ClusterOperator after this long; its text shows at once (rule R9.2).
 	degradedInertia = 10 * time.Minute
-	otherInertia    = 2 * time.Minute
 	// resync is how often informers that only library-go's controllers use hand out what they hold.
 	resync = 10 * time.Minute
 	// startLimit is how long the first pass waits for the caches.
@@ -231,7 +228,7 @@ func clusterOperatorStatus(ctx context.Context, cc *controllercmd.ControllerCont
 	clusterOperators := informers.Config().V1().ClusterOperators()
 	controller := status.NewClusterOperatorStatusController(
 		name, related, handedOver{c.config.ConfigV1()}, clusterOperators, withoutDefragmentation{c.etcd}, versions, cc.EventRecorder, cc.Clock,
-	).WithDegradedInertia(inertia().Inertia)
+	).WithDegradedInertia(status.MustNewInertia(degradedInertia).Inertia)
 	controller.WithRelatedObjectsFunc(func() (bool, []configv1.ObjectReference) { return relatedMachines(source.Latest()) })
 	result := paced(controller, cc, c.etcd.Informer(), clusterOperators.Informer())
 	informers.Start(ctx.Done())
@@ -276,12 +273,4 @@ func leaseReader(cc *controllercmd.ControllerContext, c clients, settings Settin
 	return lease.Reader{
 		Client: c.kube.CoordinationV1().Leases(namespace), Name: settings.LeaseName, Identity: settings.Identity, Clock: cc.Clock,
 	}
-}
-
-// inertia says how long a condition must hold before it shows on the ClusterOperator as Degraded; its text shows at once
-// (rule R9.2).
-func inertia() *status.InertiaConfig {
-	return status.MustNewInertia(otherInertia, status.InertiaCondition{
-		ConditionTypeMatcher: regexp.MustCompile("Degraded$"), Duration: degradedInertia,
-	})
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	configv1 "github.com/openshift/api/config/v1"
@@ -23,19 +22,6 @@ import (
 	w "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
-
-func TestDegradedShowsAfterTenMinutesAndOtherTypesAfterTwo(t *testing.T) {
-	for condition, want := range map[string]time.Duration{
-		"ClusterMemberControllerDegraded": 10 * time.Minute,
-		"EtcdMembersDegraded":             10 * time.Minute,
-		"EtcdMembersAvailable":            2 * time.Minute,
-		"GuardControllerProgressing":      2 * time.Minute,
-	} {
-		if got := inertia().Inertia(operatorv1.OperatorCondition{Type: condition}); got != want {
-			t.Errorf("%s: %s, want %s", condition, got, want)
-		}
-	}
-}
 
 func TestMustGatherCollectsTheMachinesOfTheControlPlane(t *testing.T) {
 	machine := func(name string) configv1.ObjectReference {
