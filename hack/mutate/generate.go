@@ -26,7 +26,9 @@ var targets = []target{
 	{path: "pkg/decide/guard"},
 	{path: "pkg/decide/rollout"},
 	{path: "pkg/decide/backup"},
-	{path: "pkg/decide/facts", files: []string{"noderef.go", "owner.go", "view.go"}},
+	{path: "pkg/decide/defrag"},
+	{path: "pkg/decide/restore"},
+	{path: "pkg/decide/facts", files: []string{"drain.go", "noderef.go", "owner.go", "view.go"}},
 }
 
 // site is a piece of source that becomes something else in the woven variant.
