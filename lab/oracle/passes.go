@@ -246,20 +246,22 @@ func (p *passJudge) writesHooksBlindly() string {
 
 func (p *passJudge) guardsBlindly() string {
 	s := p.Snapshot
-	missing := p.blind()
+	missing, upgrade := p.blind(), false
 	switch {
 	case missing != "" && s.Topology == "SingleReplica":
 		missing = ""
 	case missing == "" && !history.True(s.GuardList):
 		missing = "the guards"
 	case missing == "" && !history.True(s.VersionCurrent):
-		missing = "that no upgrade is under way"
+		missing, upgrade = "that no upgrade is under way", s.VersionCurrent != nil
 	}
 	if missing == "" {
 		return ""
 	}
 	for _, v := range p.Guard.Pods {
-		if v.Action == history.DeletePod {
+		// In an upgrade a guard that is not Ready may have to go (rule R7.5).
+		ready := slices.ContainsFunc(s.Guards, func(g history.PassGuard) bool { return g.Node == v.Node && g.Ready })
+		if v.Action == history.DeletePod && (ready || !upgrade) {
 			return fmt.Sprintf("the guard on %s is deleted, though it did not know %s", v.Node, missing)
 		}
 	}

@@ -13,6 +13,17 @@ func guardsJudgeable(w *world, t *tally) bool {
 		w.versionCurrent == yes && !(w.topology == facts.DualReplica && w.external == unknown) && t.placed
 }
 
+// blocksUpgrade is the exception of rule R7.5 for the guard on host j.
+func blocksUpgrade(w *world, t *tally, j int) bool {
+	if w.versionCurrent != no || w.hosts[j].guard.ready() {
+		return false
+	}
+	after := *w
+	after.versionCurrent = yes
+	votes, _ := t.stands(w, j)
+	return guardsJudgeable(&after, t) && (w.hosts[j].guard == guardFinished || votes < 0 && t.voters < w.desired)
+}
+
 // stands tells who lives on host j's node: a voter (its index, else -1), or a started learner that stays.
 func (t *tally) stands(w *world, j int) (votes int, stays bool) {
 	votes = -1
@@ -56,7 +67,7 @@ func wantedGuard(w *world, t *tally, j int) guardVerdict {
 	switch {
 	case h.guard == noGuard && (votes >= 0 || stays) && h.present() && !h.cordoned && w.budget.present != unknown:
 		return guardVerdict{must: guard.PodCreate}
-	case h.guard == noGuard, h.guard == guardDeleting, !guardsJudgeable(w, t):
+	case h.guard == noGuard, h.guard == guardDeleting, !guardsJudgeable(w, t) && !blocksUpgrade(w, t, j):
 		return keep
 	}
 	remove := guardVerdict{must: guard.PodDelete}

@@ -542,7 +542,14 @@ func (e *examiner) checkBlind(s *state, t *truth, d *decisions) string {
 	}
 	if s.blind.stopsGuards() {
 		lowers := d.guard.Budget == guard.DeleteBudget || d.guard.Budget == guard.SetBudget && s.budget && d.guard.MinAvailable < int(s.minAvailable)
-		deletes := slices.ContainsFunc(d.guard.Pods, func(p guard.Pod) bool { return p.Action == guard.PodDelete })
+		deletes := slices.ContainsFunc(d.guard.Pods, func(p guard.Pod) bool {
+			// An upgrade does not keep a guard that it would wait for.
+			blocks := func(g facts.Guard) bool {
+				ended := g.Phase != facts.PodPending && g.Phase != facts.PodRunning
+				return g.Node == p.Node && !g.Ready && (ended || facts.NewView(&e.other.snap).Voters < e.other.snap.Desired.Replicas)
+			}
+			return p.Action == guard.PodDelete && (s.blind != blindToVersion || !slices.ContainsFunc(e.other.snap.Guards, blocks))
+		})
 		if lowers || deletes {
 			return "R7.5: a guard is deleted or the budget lowered without knowing " + blindNames[s.blind]
 		}

@@ -24,7 +24,7 @@ steps:
       places=$$(grep -abo the-right-value "$$db") || exit 1
       for at in $$places; do printf T | dd of="$$db" bs=1 seek="$${at%%:*}" conv=notrunc status=none; done
     within: 20s
-- run: {command: [sh, -c, 'echo IMAGE=next-etcd > operator.environment'], within: 10s}
+- run: {command: [sh, -c, 'echo IMAGE=next-etcd OPERATOR_IMAGE_VERSION=next OPERAND_IMAGE_VERSION=next > operator.environment'], within: 10s}
 - operator: {do: restart}
 - expect:
     condition: {type: ComparisonControllerDegraded, status: "True", reason: VotersDiffer, contains: the data of $damaged}
@@ -39,6 +39,7 @@ steps:
 - wait:
     until: len(revisions) == 3 and all(revisions, .current == 2 and .target == 0) and healthyVoters == 3
     within: 5m
+- run: {command: [kubectl, wait, clusteroperator/etcd, '--for=jsonpath={.status.versions[?(@.name=="operator")].version}=next'], within: 2m}
 finally:
 - revision == 2
 - condition("ComparisonControllerDegraded").status == "False"

@@ -87,12 +87,14 @@ func (p *draft) doubt() reason.Finding {
 		return reason.Finding{Reason: reason.NodesUnknown}
 	case !p.GuardList.Holds():
 		return reason.Finding{Reason: reason.GuardsUnknown}
-	case !p.VersionCurrent.Holds():
-		return reason.Finding{Reason: reason.WaitingForUpgrade}
 	case p.Topology == facts.DualReplica && p.ExternalEtcd == facts.Unknown:
 		return reason.Finding{Reason: reason.ExternalEtcdUnknown}
 	}
-	return p.doubtOfOwners()
+	if owners := p.doubtOfOwners(); owners.Reason != "" || p.VersionCurrent.Holds() {
+		return owners
+	}
+	// It comes last: blocksUpgrade relies on all else being known.
+	return reason.Finding{Reason: reason.WaitingForUpgrade}
 }
 
 // doubtOfOwners: the node of every member must be known, or the member be known to have none.

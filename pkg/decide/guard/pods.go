@@ -11,8 +11,8 @@ import (
 // (rule R7.4).
 const lostVoteAfter = 30 * time.Second
 
-// judgePods gives each node with a guard or a member its verdict; while anything is in doubt none of them is a deletion
-// (rule R7.5).
+// judgePods gives each node with a guard or a member its verdict; while anything is in doubt it deletes none but those
+// that block an upgrade (rule R7.5).
 func (p *draft) judgePods() []Pod {
 	doubt := p.doubt()
 	certain := doubt.Reason == ""
@@ -23,7 +23,7 @@ func (p *draft) judgePods() []Pod {
 		if n.outdated() && certain {
 			pod = p.judgeRemake(n, pod)
 		}
-		if pod.Action == PodDelete && !certain {
+		if pod.Action == PodDelete && !certain && !p.blocksUpgrade(n, doubt) {
 			pod = Pod{Action: PodKeep, Refused: PodDelete, Finding: doubt}
 		}
 		pod.Node = n.name
@@ -33,6 +33,13 @@ func (p *draft) judgePods() []Pod {
 		pods = append(pods, pod)
 	}
 	return pods
+}
+
+// blocksUpgrade reports whether an upgrade and a guard would wait for each other (rule R7.5). The rollout needs a running guard beside
+// each voter, and a missing voter cannot come back before its former guard is gone. The budget counts neither guard.
+func (p *draft) blocksUpgrade(n *guardedNode, doubt reason.Finding) bool {
+	return doubt.Reason == reason.WaitingForUpgrade && p.VersionCurrent.Fails() && !n.guard.Ready &&
+		(finished(n.guard) || n.voter == nil && p.Voters < p.Desired.Replicas)
 }
 
 func (p *draft) judgePod(n *guardedNode) Pod {

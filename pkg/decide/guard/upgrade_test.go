@@ -1,0 +1,29 @@
+package guard_test
+
+import (
+	"testing"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
+)
+
+func TestAnUpgradeAndAGuardDoNotWaitForEachOther(t *testing.T) {
+	for name, test := range map[string]struct {
+		world []world.Edit
+		goes  bool
+	}{
+		"its voter was removed to join anew": {edits(world.MemberGone(a)), true},
+		"it has ended":                       {edits(ended(a)), true},
+		"it is still Ready":                  {edits(world.MemberGone(a), ready(a)), false},
+		"no voter is missing":                {edits(world.MemberGone(a), world.Voter(d)), false},
+		"another voter is missing":           {edits(world.MemberGone(b), unready(a), outdated(a)), false},
+		"the version is unknown":             {edits(ended(a), version(facts.Unknown)), false},
+		"an owner is unknown too":            {edits(ended(a), world.Member(b, func(m *facts.Member) { m.PeerAddresses = nil })), false},
+	} {
+		pod := guard.Decide(world.New(append(edits(version(facts.False)), test.world...)...)).Pods[0]
+		if (pod.Action == guard.PodDelete) != test.goes {
+			t.Errorf("%s: %s: %s", name, pod.Action, pod.Message())
+		}
+	}
+}
