@@ -42,7 +42,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 		// It may take minutes, and conditions are written meanwhile.
 		go c.compare(ctx, p)
 	}
-	findings, next := c.work.findings(&p.Snapshot, p.Rollout.Finding)
+	findings, next := c.work.findings(p.Rollout.Finding)
 	r.Findings, r.Next = pass.Say(findings...), next
 	if p.Rollout.Stable.Fails() || p.Upgrading() {
 		r.Progress = r.Findings

@@ -120,6 +120,8 @@ func (s *scene) pass() reason.Reason {
 	s.work.AddFacts(&seen)
 	d := decide.About(seen)
 	p := pass.Pass{Decisions: d, Etcd: etcd}
+	p.Objects.Etcd = observe.Found(&operatorv1.Etcd{})
+	p.Objects.Etcd.Value.Status.Conditions = []operatorv1.OperatorCondition{s.resource.Condition(Name + "Degraded")}
 	if s.upgrading {
 		passtest.ShowVersions(&p, "operator")
 	}
@@ -261,6 +263,15 @@ func TestVotersAreComparedOnceADay(t *testing.T) {
 		if got := s.resource.Condition(Name + "Progressing"); got.Status == operatorv1.ConditionTrue {
 			s.Errorf("got %+v", got)
 		}
+	})
+	run(t, "a difference outlasts a restart of the operator, and a lost pod", func(s *scene) {
+		s.etcd.Damage(s.T, s.member(1))
+		after(s, 2*time.Hour, 3)
+		s.work.deviation, s.work.comparedState, s.work.at = "", "", time.Time{}
+		after(s, 0, 3)
+		s.away, s.lost = 0, 0
+		after(s, 0, 0)
+		s.degraded(reason.VotersDiffer, "the data of node-b")
 	})
 	run(t, "not while a voter is away", func(s *scene) {
 		s.away = 1

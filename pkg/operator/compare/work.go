@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	operatorv1 "github.com/openshift/api/operator/v1"
 	"github.com/openshift/library-go/pkg/operator/resource/resourceread"
 	corev1 "k8s.io/api/core/v1"
 	corelisters "k8s.io/client-go/listers/core/v1"
@@ -70,7 +71,7 @@ func (w *Work) AddFacts(s *facts.Snapshot) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	// Voters that differ do so until another comparison says that they do not.
-	if w.deviation != "" && w.comparedState == runningIn(s) || w.stillCounts(s) {
+	if w.deviation != "" || w.stillCounts(s) {
 		s.VotersAgree, s.Deviation = facts.Known(w.deviation == ""), w.deviation
 	}
 }
@@ -128,6 +129,7 @@ func (w *Work) begin(p *pass.Pass) bool {
 	defer w.mu.Unlock()
 	s := &p.Snapshot
 	waits := p.Rollout.Reason == reason.WaitingForComparison || p.Rollout.Reason == reason.VotersDiffer
+	w.due = w.due || w.at.IsZero() && !w.busy && differedBefore(p)
 	upToDate := rollout.VotersUpToDate(facts.NewView(s))
 	needed := waits || upToDate && (w.due || w.deviation != "" || p.Upgrading())
 	idle := upToDate && len(healthyVoters(s)) > 1 && p.Membership.Busy().Reason == "" && p.Defrag.Hold == ""
@@ -137,6 +139,14 @@ func (w *Work) begin(p *pass.Pass) bool {
 	}
 	w.busy, w.due, w.routine = true, waits, !needed
 	return true
+}
+
+// differedBefore reports whether a former process has found a difference. Its alert must not end with it.
+func differedBefore(p *pass.Pass) bool {
+	etcd := p.Objects.Etcd
+	return etcd.Exists.Holds() && slices.ContainsFunc(etcd.Value.Status.Conditions, func(c operatorv1.OperatorCondition) bool {
+		return c.Reason == string(reason.VotersDiffer)
+	})
 }
 
 // end takes what came of a comparison.
@@ -157,7 +167,7 @@ func (w *Work) end(s *facts.Snapshot, deviation string, err error) {
 }
 
 // findings is what people should know, and when the next pass must begin at the latest.
-func (w *Work) findings(s *facts.Snapshot, step reason.Finding) (all []reason.Finding, next time.Time) {
+func (w *Work) findings(step reason.Finding) (all []reason.Finding, next time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {
@@ -166,7 +176,7 @@ func (w *Work) findings(s *facts.Snapshot, step reason.Finding) (all []reason.Fi
 			next = w.retryAt
 		}
 		return []reason.Finding{{Reason: reason.ComparisonFailed, Other: w.failure}}, next
-	case w.comparedState == runningIn(s) && w.deviation != "":
+	case w.deviation != "":
 		return []reason.Finding{{Reason: reason.VotersDiffer, Subject: w.deviation}}, next
 	case step.Reason == reason.WaitingForComparison:
 		return []reason.Finding{step}, next
