@@ -94,7 +94,7 @@ spec:
         summary: 'The members of etcd differ: {{ $labels.deviation }}.'
         description: >-
           Copy a backup of each node to a safe place. If all other members are healthy and agree, remove the one that differs with etcdctl
-          member remove. It joins anew with their data.
+          member remove. If etcdctl alarm list shows CORRUPT, disarm that afterwards. The member joins anew with the data of the others.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcddatadiffer
     - alert: etcdHighNumberOfFailedProposals
       expr: >-

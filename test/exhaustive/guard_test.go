@@ -21,7 +21,9 @@ func blocksUpgrade(w *world, t *tally, j int) bool {
 	after := *w
 	after.versionCurrent = yes
 	votes, _ := t.stands(w, j)
-	return guardsJudgeable(&after, t) && (w.hosts[j].guard == guardFinished || votes < 0 && t.voters < w.desired)
+	h := &w.hosts[j]
+	old := w.revisionKnown && h.present() && pods[h.pod].Present == yes && podRevisions[h.revision] < latestRevision
+	return guardsJudgeable(&after, t) && (h.guard == guardFinished || votes < 0 && (t.voters < w.desired || old))
 }
 
 // stands tells who lives on host j's node: a voter (its index, else -1), or a started learner that stays.

@@ -546,7 +546,9 @@ func (e *examiner) checkBlind(s *state, t *truth, d *decisions) string {
 			// An upgrade does not keep a guard that it would wait for.
 			blocks := func(g facts.Guard) bool {
 				ended := g.Phase != facts.PodPending && g.Phase != facts.PodRunning
-				return g.Node == p.Node && !g.Ready && (ended || facts.NewView(&e.other.snap).Voters < e.other.snap.Desired.Replicas)
+				v := facts.NewView(&e.other.snap)
+				old := v.Node(g.Node) != nil && v.Node(g.Node).Etcd.Revision < v.LatestRevision
+				return g.Node == p.Node && !g.Ready && (ended || old || v.Voters < v.Desired.Replicas)
 			}
 			return p.Action == guard.PodDelete && (s.blind != blindToVersion || !slices.ContainsFunc(e.other.snap.Guards, blocks))
 		})

@@ -24,11 +24,11 @@ type RoomStep string
 
 // The steps. The host's log has these words.
 const (
-	WaitForVoter    RoomStep = "a voter does not answer. It may defragment; if it is lost, remove it with etcdctl member remove"
+	WaitForVoter    RoomStep = "a voter does not answer. It may be defragmenting; if it is lost, remove it with etcdctl member remove"
 	WaitForDeletion RoomStep = "delete objects until a fifth of the quota is free"
 	WaitForTurn     RoomStep = "another member defragments its database"
 	MakeRoom        RoomStep = "this member defragments its database"
-	LiftAlarms      RoomStep = "all voters have room again, so this host lifts the alarms"
+	LiftAlarms      RoomStep = "all voters have room again, so this host lifts the alarms. If a learner raises one again, remove the learner"
 )
 
 // StepOfHost returns the step of a member's host while there is an alarm NOSPACE (rule R18.3). All hosts ask the same question, and

@@ -35,11 +35,19 @@ func (p *draft) judgePods() []Pod {
 	return pods
 }
 
-// blocksUpgrade reports whether an upgrade and a guard would wait for each other (rule R7.5). The rollout needs a running guard beside
-// each voter, and a missing voter cannot come back before its former guard is gone. The budget counts neither guard.
+// blocksUpgrade reports whether an upgrade and an unready guard would wait for each other (rule R7.5).
 func (p *draft) blocksUpgrade(n *guardedNode, doubt reason.Finding) bool {
-	return doubt.Reason == reason.WaitingForUpgrade && p.VersionCurrent.Fails() && !n.guard.Ready &&
-		(finished(n.guard) || n.voter == nil && p.Voters < p.Desired.Replicas)
+	switch {
+	case doubt.Reason != reason.WaitingForUpgrade || !p.VersionCurrent.Fails() || n.guard.Ready:
+		return false
+	case finished(n.guard):
+		// The rollout needs a running guard beside each voter.
+		return true
+	case n.voter != nil:
+		return false
+	}
+	// A missing voter cannot join beside its former guard. The new version is not reported while a node has an old pod of etcd.
+	return p.Voters < p.Desired.Replicas || n.node != nil && 0 < n.node.Etcd.Revision && n.node.Etcd.Revision < p.LatestRevision
 }
 
 func (p *draft) judgePod(n *guardedNode) Pod {

@@ -126,5 +126,5 @@ func (k *keeper) defragment(ctx context.Context, list *etcdclient.MemberList, le
 		return err
 	}
 	k.retryAt = time.Now().Add(rest)
-	return fmt.Errorf("%w; see whether the disk has room for a copy of the database. The next attempt is in %s", err, rest)
+	return fmt.Errorf("%w; the next attempt is in %s", err, rest)
 }
