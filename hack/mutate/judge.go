@@ -19,7 +19,8 @@ var levels = []level{
 		return keep(all, func(p string) bool { return p == mutated })
 	}},
 	{title: "tests of users", packages: func(all []string, mutated string) []string {
-		return keep(all, func(p string) bool { return p != mutated && within(p, "pkg") })
+		// Tests of controllers and of certificates take long, and are not the place to pin these decisions.
+		return keep(all, func(p string) bool { return p != mutated && within(p, "pkg/decide") && p != "pkg/decide/certificates" })
 	}},
 	{title: "small worlds", long: true, args: []string{"-test.short"}, packages: func(all []string, _ string) []string {
 		return keep(all, func(p string) bool { return within(p, "test/exhaustive") })

@@ -14,7 +14,7 @@ import (
 // example is a module with one mutated package, whose own tests notice only a part of what is wrong with it.
 var example = map[string]string{
 	"go.mod": "module example.org/m\n\ngo 1.26\n",
-	"pkg/core/core.go": `// Package core keeps rule R6.1.
+	"pkg/decide/core/core.go": `// Package core keeps rule R6.1.
 package core
 
 // May keeps rule R6.1.
@@ -23,7 +23,7 @@ func May(healthy, voters int) bool { return healthy > 0 && healthy >= voters/2+1
 // First keeps rule R6.6.
 func First(names []string) string { return names[0] }
 `,
-	"pkg/core/core_test.go": `package core
+	"pkg/decide/core/core_test.go": `package core
 
 import "testing"
 
@@ -42,13 +42,13 @@ func TestFirst(t *testing.T) {
 	}
 }
 `,
-	"pkg/user/user.go": "package user\n\nimport \"example.org/m/pkg/core\"\n\nfunc Use() bool { return core.May(3, 4) }\n",
-	"pkg/user/user_test.go": `package user
+	"pkg/decide/user/user.go": "package user\n\nimport \"example.org/m/pkg/decide/core\"\n\nfunc Use() bool { return core.May(3, 4) }\n",
+	"pkg/decide/user/user_test.go": `package user
 
 import (
 	"testing"
 
-	"example.org/m/pkg/core"
+	"example.org/m/pkg/decide/core"
 )
 
 func TestUse(t *testing.T) {
@@ -62,7 +62,7 @@ func TestUse(t *testing.T) {
 import (
 	"testing"
 
-	"example.org/m/pkg/core"
+	"example.org/m/pkg/decide/core"
 )
 
 func TestAll(t *testing.T) {
@@ -73,7 +73,7 @@ func TestAll(t *testing.T) {
 	}
 }
 `,
-	"pkg/other/other_test.go": "package other\n\nimport \"testing\"\n\nfunc TestOther(t *testing.T) {}\n",
+	"pkg/decide/other/other_test.go": "package other\n\nimport \"testing\"\n\nfunc TestOther(t *testing.T) {}\n",
 }
 
 func writeExample(t *testing.T) string {
@@ -97,7 +97,7 @@ func judgeExample(t *testing.T, root, cacheFile string) (*judge, map[string]resu
 	// As the command does: from the root of the module.
 	t.Chdir(root)
 	root = "."
-	program, err := derive(root, []target{{path: "pkg/core"}})
+	program, err := derive(root, []target{{path: "pkg/decide/core"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -153,7 +153,7 @@ func TestEachMutantIsShownToTheCheapestTestsFirst(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got)\n%s\n%s", diff, printed)
 	}
-	if strings.Contains(printed, "pkg/other") {
+	if strings.Contains(printed, "pkg/decide/other") {
 		t.Errorf("tests that do not use the mutated package were asked:\n%s", printed)
 	}
 
@@ -165,8 +165,8 @@ func TestEachMutantIsShownToTheCheapestTestsFirst(t *testing.T) {
 		t.Errorf("the second run asked what was known:\n%s", printed)
 	}
 
-	extended := strings.Replace(example["pkg/user/user_test.go"], "core.May(2, 4)", "core.May(2, 4) || core.May(0, -2)", 1)
-	if err := os.WriteFile(filepath.Join(root, "pkg/user/user_test.go"), []byte(extended), 0o644); err != nil {
+	extended := strings.Replace(example["pkg/decide/user/user_test.go"], "core.May(2, 4)", "core.May(2, 4) || core.May(0, -2)", 1)
+	if err := os.WriteFile(filepath.Join(root, "pkg/decide/user/user_test.go"), []byte(extended), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	after, results3, printed := judgeExample(t, root, kept)
@@ -175,14 +175,14 @@ func TestEachMutantIsShownToTheCheapestTestsFirst(t *testing.T) {
 			t.Errorf("survives although a test was added: %s", m)
 		}
 	}
-	if len(after.builder.built) != 1 || strings.Contains(printed, "own tests: pkg/core") {
+	if len(after.builder.built) != 1 || strings.Contains(printed, "own tests: pkg/decide/core") {
 		t.Errorf("more was asked than the test that changed:\n%s", printed)
 	}
 }
 
 func TestAnEquivalentMutantCostsNoLongTest(t *testing.T) {
 	root := writeExample(t)
-	program, err := derive(root, []target{{path: "pkg/core"}})
+	program, err := derive(root, []target{{path: "pkg/decide/core"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -214,11 +214,11 @@ func TestAnEquivalentMutantCostsNoLongTest(t *testing.T) {
 
 func TestTestsThatFailWithoutAMutantStopTheRun(t *testing.T) {
 	root := writeExample(t)
-	broken := strings.Replace(example["pkg/core/core_test.go"], "!May(2, 3)", "May(2, 3)", 1)
-	if err := os.WriteFile(filepath.Join(root, "pkg/core/core_test.go"), []byte(broken), 0o644); err != nil {
+	broken := strings.Replace(example["pkg/decide/core/core_test.go"], "!May(2, 3)", "May(2, 3)", 1)
+	if err := os.WriteFile(filepath.Join(root, "pkg/decide/core/core_test.go"), []byte(broken), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	program, err := derive(root, []target{{path: "pkg/core"}})
+	program, err := derive(root, []target{{path: "pkg/decide/core"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -284,7 +284,7 @@ func TestOurLevelsAreAskedAboutWhatTheyAreNamedFor(t *testing.T) {
 	for _, l := range levels {
 		got = append(got, l.packages(all, "pkg/decide/rollout"))
 	}
-	want := [][]string{{"pkg/decide/rollout"}, {"pkg/decide/membership", "pkg/rolloutx"}, {"test/exhaustive"}, {"test/model", "test/model/world"}}
+	want := [][]string{{"pkg/decide/rollout"}, {"pkg/decide/membership"}, {"test/exhaustive"}, {"test/model", "test/model/world"}}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got)\n%s", diff)
 	}

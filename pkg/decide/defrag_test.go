@@ -47,6 +47,11 @@ func TestWhoIsDefragmented(t *testing.T) {
 		{"the first by name", []world.Edit{fragmented(world.C, world.B)}, defrag.Defragment, world.B, reason.Defragmenting},
 		{"the leader last", []world.Edit{fragmented(world.A, world.C)}, defrag.Defragment, world.C, reason.Defragmenting},
 		{"the leader hands over first", []world.Edit{fragmented(world.A)}, defrag.MoveLeader, world.A, reason.LeaderHandsOver},
+		{"nobody while a learner waits, and it is not called a voter", []world.Edit{fragmented(world.B), world.Learner(world.D), world.Cordoned(world.D)},
+			defrag.NoStep, "", reason.DefragmentationWaits},
+		{"nobody while the hosts make room", []world.Edit{world.Member(world.A, func(m *facts.Member) { m.NoSpace = facts.True })}, defrag.NoStep, "", reason.MemberOutOfSpace},
+		{"nobody, and an unknown alarm is not called one", []world.Edit{world.Member(world.A, func(m *facts.Member) { m.NoSpace = facts.Unknown })}, defrag.NoStep, "", reason.NothingToDefragment},
+		{"nobody while a member is listed twice", []world.Edit{world.Facts(func(s *facts.Snapshot) { s.Members = append(s.Members, s.Members[0]) })}, defrag.NoStep, "", reason.FactsContradict},
 		{"no learner", []world.Edit{world.Learner(world.D), fragmented(world.D)}, defrag.NoStep, "", reason.NothingToDefragment},
 		{"nobody twice in a short time", []world.Edit{fragmented(world.B), world.Member(world.B, func(m *facts.Member) { m.DefragmentedLately = true })},
 			defrag.NoStep, "", reason.NothingToDefragment},
@@ -95,6 +100,31 @@ func TestWhoIsDefragmented(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestTheLeaderHandsOverToAnotherVoter(t *testing.T) {
+	s := world.New(ready, fragmented(world.A), world.Voter(world.D), world.Member(world.B, func(m *facts.Member) { m.Learner = true }))
+	s.Budget.MinAvailable = 5
+	if d := defrag.DecideView(facts.NewView(&s), reason.Finding{}); d.MoveLeaderTo != world.C.ID() {
+		t.Errorf("got %+v", d)
+	}
+}
+
+func TestWhateverWaitsForADefragmentationSaysSo(t *testing.T) {
+	d := decide.About(world.New(ready, defragmenting(world.B), newRevision))
+	if d.Rollout.Reason != reason.WaitingForDefragmentation || d.Guard.Reason != reason.DrainsWaitForDefragmentation {
+		t.Errorf("the rollout says %s, and drains say %s", d.Rollout.Reason, d.Guard.Reason)
+	}
+	renamed := world.Member(world.C, func(m *facts.Member) { m.Name = "third" })
+	var waiting []string
+	for _, r := range decide.About(world.New(defragmenting(world.B), world.Voter(world.D), world.Deleting(world.A, world.C), renamed)).Membership.Refused {
+		if r.Reason == reason.WaitingForDefragmentation {
+			waiting = append(waiting, r.Subject)
+		}
+	}
+	if fmt.Sprint(waiting) != "[node-a third]" {
+		t.Errorf("%v wait", waiting)
 	}
 }
 

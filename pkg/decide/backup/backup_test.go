@@ -161,9 +161,9 @@ func TestAWrongClockCostsNotMoreThanOneBackupAnHour(t *testing.T) {
 
 func TestWhenAHostRestoresABackupInATrial(t *testing.T) {
 	const day = 24 * time.Hour
-	calm := Trial{AllHealthy: facts.True, Memory: 100 * gib, Situation: Situation{Disk: Disk{Free: 100 * gib}}}
+	roomy := Trial{AllHealthy: facts.True, Memory: 100 * gib, Situation: Situation{Disk: Disk{Free: 100 * gib}}}
 	with := func(change func(*Trial)) Trial {
-		changed := calm
+		changed := roomy
 		change(&changed)
 		return changed
 	}
@@ -173,10 +173,10 @@ func TestWhenAHostRestoresABackupInATrial(t *testing.T) {
 		trial   Trial
 		want    reason.Reason
 	}{
-		"none was restored yet":                   {[]Backup{hour, last}, calm, reason.TrialDue},
-		"there is no backup":                      {nil, calm, reason.TrialsCurrent},
+		"none was restored yet":                   {[]Backup{hour, last}, roomy, reason.TrialDue},
+		"there is no backup":                      {nil, roomy, reason.TrialsCurrent},
 		"there is none any more":                  {nil, with(func(t *Trial) { t.Tried = "gone" }), reason.TrialsCurrent},
-		"the host has begun a moment ago":         {[]Backup{ago(59 * time.Minute), last}, calm, reason.TrialsCurrent},
+		"the host has begun a moment ago":         {[]Backup{ago(time.Hour - 1), last}, roomy, reason.TrialsCurrent},
 		"one was restored since the turn":         {[]Backup{hour, last}, with(func(t *Trial) { t.Proved = noon.Add(-12 * time.Hour) }), reason.TrialsCurrent},
 		"the turn has come since":                 {[]Backup{hour, last}, with(func(t *Trial) { t.Proved = noon.Add(-12*time.Hour - 1) }), reason.TrialDue},
 		"the turn of the second has not come":     {[]Backup{hour, last}, with(func(t *Trial) { t.Place, t.Proved = 2, noon.Add(-20*time.Hour) }), reason.TrialsCurrent},
@@ -199,6 +199,9 @@ func TestWhenAHostRestoresABackupInATrial(t *testing.T) {
 		if why.Reason != test.want || (backup == last.Name) != (test.want == reason.TrialDue) {
 			t.Errorf("%s: got %q, %s, want %s", name, backup, why.Reason, test.want)
 		}
+		if need := map[reason.Reason]int{reason.TrialWaitsForRoom: 3329, reason.TrialWaitsForMemory: 2561}[why.Reason]; why.Need != need {
+			t.Errorf("%s: it asks for %d MiB, want %d", name, why.Need, need)
+		}
 		reasontest.Complete(t, why)
 	}
 }
@@ -215,7 +218,7 @@ func TestWhatAScheduleKeeps(t *testing.T) {
 		"as many as there are":             {4, 4 * gib, nil},
 		"two":                              {2, 0, []string{"3h0m0s", "2h0m0s"}},
 		"the size of two and a half":       {0, 5 * gib / 2, []string{"3h0m0s", "2h0m0s"}},
-		"less than one, and the new stays": {1, 1, []string{"3h0m0s", "2h0m0s", "1h0m0s"}},
+		"less than one, and the new stays": {0, 1, []string{"3h0m0s", "2h0m0s", "1h0m0s"}},
 	} {
 		if diff := cmp.Diff(test.gone, Retain(backups, "0s", test.most, test.bytes)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
@@ -239,8 +242,9 @@ func TestAnswersToARequest(t *testing.T) {
 		"the pod was made":                   {Request{Pod: PodStarts, Age: Starts}, Wait, reason.RequestUnderWay},
 		"the pod cannot start":               {Request{Pod: PodStarts, Age: Starts, Said: "no volume"}, Wait, reason.RequestWaitsForPod},
 		"the pod has not started in time":    {Request{Pod: PodStarts, Age: Starts + 1, Said: "no volume"}, Fail, reason.RequestFailed},
-		"the pod runs, and others wait":      {Request{Pod: PodRuns, Age: Starts + Takes, Before: "self"}, Wait, reason.RequestUnderWay},
+		"the pod runs, and others wait":      {Request{Pod: PodRuns, Age: Starts + Takes, Before: "self", Said: "copying"}, Wait, reason.RequestUnderWay},
 		"the pod has not ended in time":      {Request{Pod: PodRuns, Age: Starts + Takes + 1}, Fail, reason.RequestFailed},
+		"its old pod was deleted":            {Request{Node: "a", Age: 24 * time.Hour}, Make, reason.RequestUnderWay},
 		"it has failed":                      {Request{Pod: PodFailed, Said: "the disk is full"}, Fail, reason.RequestFailed},
 		"it was made, and its node has gone": {Request{Pod: PodSucceeded, Age: 24 * time.Hour, Place: "x", Said: "revision 7"}, Complete, reason.RequestDone},
 	} {
@@ -258,10 +262,15 @@ func TestWhichHostMakesARequestedBackup(t *testing.T) {
 		edits []factstest.Edit
 		want  factstest.Host
 	}{
-		"the first follower":               {nil, b},
-		"not one that is unhealthy":        {[]factstest.Edit{factstest.Unhealthy(b, 0)}, c},
-		"the leader if nobody else can":    {[]factstest.Edit{factstest.Unhealthy(b, 0), factstest.Unhealthy(c, 0)}, a},
-		"one that is unhealthy, with mark": {[]factstest.Edit{factstest.Unhealthy(a, 0), factstest.Unhealthy(b, 0), factstest.Unhealthy(c, 0)}, a},
+		"the first follower":                      {nil, b},
+		"not one that is unhealthy":               {[]factstest.Edit{factstest.Unhealthy(b, 0)}, c},
+		"the leader if nobody else can":           {[]factstest.Edit{factstest.Unhealthy(b, 0), factstest.Unhealthy(c, 0)}, a},
+		"the leader before one that is unhealthy": {[]factstest.Edit{factstest.Unhealthy(a, 0), factstest.Unhealthy(c, 0)}, b},
+		"not a learner":                           {[]factstest.Edit{factstest.Member(b, func(m *facts.Member) { m.Learner = true })}, c},
+		"not one that has not started":            {[]factstest.Edit{factstest.Member(a, func(m *facts.Member) { m.Started = false }), factstest.Unhealthy(a, 0), factstest.Unhealthy(b, 0), factstest.Unhealthy(c, 0)}, b},
+		"not one whose kubelet is away":           {[]factstest.Edit{factstest.Node(b, func(n *facts.Node) { n.Ready = facts.False })}, c},
+		"not one whose Node was not read":         {[]factstest.Edit{factstest.Node(b, func(n *facts.Node) { n.Present = facts.Unknown })}, c},
+		"one that is unhealthy, with mark":        {[]factstest.Edit{factstest.Unhealthy(a, 0), factstest.Unhealthy(b, 0), factstest.Unhealthy(c, 0)}, a},
 	} {
 		s := factstest.New(test.edits...)
 		if got := Host(facts.NewView(&s)); got != test.want.Node() {
@@ -320,6 +329,16 @@ func TestBackupsReachFarBackWithLittleRoom(t *testing.T) {
 		t.Logf("with room for %d they reach back %s, and the next one is at most %d times as old", room, reach, wider)
 		if reach < want.reach || wider > want.wider {
 			t.Errorf("want %v", want)
+		}
+	}
+}
+
+func TestANodeIsLateAfterTwoHours(t *testing.T) {
+	for newest, since := range map[time.Time]string{
+		noon.Add(-2 * Every): "", noon.Add(-2*Every - 1): noon.Add(-2*Every - 1).Format(time.RFC3339), {}: "it began",
+	} {
+		if late := Late(noon, "a", newest); late.Other != since || (late.Reason == reason.BackupLate) != (since != "") {
+			t.Errorf("%s: got %+v", newest, late)
 		}
 	}
 }

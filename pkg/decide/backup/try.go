@@ -42,7 +42,7 @@ func Try(t Trial) (string, reason.Finding) {
 			// The clock went back. This one would pass for the newest until the clock is there again.
 			continue
 		}
-		if newest.Name == "" || b.Time.After(newest.Time) {
+		if b.Time.After(newest.Time) {
 			newest = b
 		}
 		if oldest.Name == "" || b.Time.Before(oldest.Time) {

@@ -49,4 +49,4 @@ func StepOfHost(own facts.MemberID, voters []Database) RoomStep {
 	return MakeRoom
 }
 
-func isLarge(size, limit int64) bool { return size > limit/100*roomyPercent }
+func isLarge(size, limit int64) bool { return size*100 > limit*roomyPercent }

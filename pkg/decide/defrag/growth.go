@@ -31,15 +31,16 @@ func FillsUp(now Content, earlier []Content, room int64) reason.Finding {
 	var before Content
 	var span time.Duration
 	for _, c := range earlier {
-		if age := now.Time.Sub(c.Time); age > 0 && len(c.Stored) > 0 && (span == 0 || age >= day) {
+		if age := now.Time.Sub(c.Time); c.Time.Before(now.Time) && len(c.Stored) > 0 && (span == 0 || age >= day) {
 			before, span = c, age
 		}
 	}
-	grown, all := map[string]int64{}, int64(0)
+	grown := map[string]int64{}
 	maps.Copy(grown, now.Stored)
 	for name, bytes := range before.Stored {
 		grown[name] -= bytes
 	}
+	var all int64
 	for _, bytes := range grown {
 		all += bytes
 	}

@@ -12,7 +12,7 @@ func (v *View) CordonedBeside(m *Machine) NodeName {
 		return ""
 	}
 	for _, n := range v.SortedNodes {
-		if n.Name != own.Name && n.Present.Holds() && n.ControlPlane && n.Cordoned {
+		if n.Present.Holds() && n.ControlPlane && n.Cordoned {
 			return n.Name
 		}
 	}

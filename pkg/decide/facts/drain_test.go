@@ -24,6 +24,9 @@ func TestTheMachineAPIDrainsOneControlPlaneNodeAtATime(t *testing.T) {
 			s.Nodes = slices.DeleteFunc(s.Nodes, func(n facts.Node) bool { return n.Name == "node-a" })
 		})}, ""},
 		"the other is gone":                            {[]world.Edit{world.Cordoned(b), node(b, func(n *facts.Node) { n.Present = facts.False })}, ""},
+		"its own node was not read":                    {[]world.Edit{world.Cordoned(b), node(a, func(n *facts.Node) { n.Present = facts.Unknown })}, ""},
+		"the other was not read":                       {[]world.Edit{world.Cordoned(b), node(b, func(n *facts.Node) { n.Present = facts.Unknown })}, ""},
+		"the Machine API is unknown":                   {[]world.Edit{world.Cordoned(b), world.Facts(func(s *facts.Snapshot) { s.MachineAPI = facts.Unknown })}, ""},
 		"the other is a worker":                        {[]world.Edit{world.Cordoned(b), node(b, func(n *facts.Node) { n.ControlPlane = false })}, ""},
 		"its Machine has no Node":                      {[]world.Edit{world.Cordoned(b), world.Machine(a, func(m *facts.Machine) { m.NodeRef = "" })}, ""},
 		"its Machine is excluded from draining":        {[]world.Edit{world.Cordoned(b), world.Machine(a, func(m *facts.Machine) { m.ExcludedFromDrain = true })}, ""},

@@ -40,8 +40,10 @@ func TestWhatHappensNext(t *testing.T) {
 		"own data, and another host has later ones":                   {facts.False, []Host{later(host(1, on))}, 1, "Refuse [LaterDataElsewhere master-1]", true},
 		"T7 of two hosts with later data the best is named":           {facts.False, []Host{later(host(1, on)), {Name: "best", Revision: 12}}, 1, "Refuse [LaterDataElsewhere best]", true},
 		"own data, and another host has the same":                     {facts.False, []Host{{Runs: off, Revision: 10}}, 1, "Restore [RestorePossible ]", true},
-		"own data, and a host that is called lost reports its record": {facts.False, []Host{{Name: "b", Lost: true, Recorded: 9}}, 1, "Refuse [RestoreWaitsForHost b]", true},
+		"own data, and a host that is called lost reports its record": {facts.False, []Host{{Name: "b", Lost: true, Recorded: 1}}, 1, "Refuse [RestoreWaitsForHost b]", true},
 		"own data, and a disabled host reports its record":            {facts.False, []Host{{Runs: off, Recorded: 9}}, 1, "Restore [RestorePossible ]", true},
+		"own data, and the other host is lost":                        {facts.Unknown, []Host{lost(host(1, silent))}, 1, "Restore [RestorePossible ]", true},
+		"a backup, and a host that is called lost reports its record": {facts.False, []Host{{Lost: true, Recorded: 9}}, 1, "Restore [RestorePossible ]", false},
 		"own data of the only host":                                   {facts.False, nil, 1, "Restore [RestorePossible ]", true},
 		"a backup, and another host has later data":                   {facts.False, []Host{later(lost(host(1, silent)))}, 1, "Restore [RestorePossible ]", false},
 	} {
@@ -64,6 +66,12 @@ func TestWhatHappensNext(t *testing.T) {
 		if entry.Group == "Restores" && !seen[entry.Reason] {
 			t.Errorf("no situation has %s", entry.Reason)
 		}
+	}
+}
+
+func TestARefusalSaysHowMuchRoomIsEnough(t *testing.T) {
+	if why := Decide(Situation{Free: 5<<20 - 1, Need: 7 << 20}).Why[0]; why.Have != 4 || why.Need != 8 {
+		t.Errorf("got %+v", why)
 	}
 }
 

@@ -78,3 +78,23 @@ func TestWhoseCopiesDiffer(t *testing.T) {
 		t.Errorf("a single voter differs: %q, or none does: %q", one, none)
 	}
 }
+
+// R15.5
+func TestWhenVotersAreUpToDate(t *testing.T) {
+	for name, test := range map[string]struct {
+		edits []world.Edit
+		want  bool
+	}{
+		"all run the latest revision": {nil, true},
+		"a learner is down":           {[]world.Edit{world.Learner(d), world.Unhealthy(d, 0)}, true},
+		"a voter has no node":         {[]world.Edit{world.Voter(d), world.Orphaned(d, 0), world.Member(d, func(m *facts.Member) { m.Name = facts.BootstrapMember })}, true},
+		"a voter is down":             {[]world.Edit{world.Unhealthy(b, 0)}, false},
+		"a voter is behind":           {[]world.Edit{latest(2, a, b)}, false},
+		"no revision is known":        {[]world.Edit{latest(0, a, b, c)}, false},
+		"the members are not known":   {[]world.Edit{world.Facts(func(s *facts.Snapshot) { s.MemberList, s.Members = facts.Unknown, nil })}, false},
+	} {
+		if s := world.New(test.edits...); rollout.VotersUpToDate(facts.NewView(&s)) != test.want {
+			t.Errorf("%s: want %t", name, test.want)
+		}
+	}
+}
