@@ -173,7 +173,8 @@
   changes:
   - function: pkg/decide/hook.decideStripped
     begin: return decideLive(machine)
-  breaks: a deleting Machine never gains the hook [I8 R4.3]
+  # It may be back between two readings of the Machine. The operator's own record always shows it.
+  breaks: gains the hook, and is deleting
 - scenario: two-addresses
   rule: R3
   about: only the first address of a Machine says which member it hosts
