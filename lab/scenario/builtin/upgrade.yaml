@@ -5,6 +5,7 @@ victims: [damaged]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 min-voters: 2
+alerts: [etcdDataDiffer]
 deadline: 8m
 always:
 - name: one member is away at a time
