@@ -82,6 +82,23 @@ func TestEachAlertSaysWhatToDo(t *testing.T) {
 	}
 }
 
+// Series written by hand have what the rule expects, which may not be what etcd reports.
+func TestEachAlertFiresOnSeriesOfTheLab(t *testing.T) {
+	files, err := os.ReadDir(filepath.Join("..", "alerts", "recorded"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var recorded strings.Builder
+	for _, file := range files {
+		recorded.WriteString(text(t, "test", "alerts", "recorded", file.Name()))
+	}
+	for _, r := range rules(t) {
+		if r.Alert != "" && !strings.Contains(recorded.String(), `labels: '{alertname="`+r.Alert+`"`) {
+			t.Errorf("no test in test/alerts/recorded expects %s", r.Alert)
+		}
+	}
+}
+
 // People's silences and receivers know these names.
 func TestAlertsOfTheFormerOperatorAreThere(t *testing.T) {
 	var missing []string

@@ -4,311 +4,334 @@ evaluation_interval: 1m0s
 tests:
 - interval: 1m0s
   input_series:
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '1+0x15 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '4+0x15 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '6+0x15 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-0"}', values: '7+0x15 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-0"}', values: '8+0x15 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="1.024",node="master-0"}', values: '8+0x15 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="2.048",node="master-0"}', values: '9+2x3 18+2x3 27+2x2 34+2x3 43 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '9+2x3 18+2x3 27+2x2 34+2x3 43 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '0+0x4 1 1 2+0x4 4+0x2 6 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '0+0x4 2 3 5+0x3 6 9+0x2 11 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-1"}', values: '1+0x2 2 2+2x2 9 10+2x2 15 18+1x2 22 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '3+1x2 7 9 12 14 17+2x3 24 27+2x2 34 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-1"}', values: '5+1x2 9 11 14 16 19+2x4 30+2x2 37 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-1"}', values: '6+2x4 17 19 22+2x4 33+2x2 40 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-1"}', values: '8+2x4 19 21 24+2x4 35+2x2 42 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '8+2x4 19 21 24+2x4 35+2x2 42 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '1+0x3 2 3 5 6+0x6 7 7 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-2"}', values: '3+0x3 4+2x2 9+1x3 12 12+1x3 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-2"}', values: '4+0x3 5+2x4 16 18 19 21 24 25 27 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-2"}', values: '4 5 5+1x2 9+2x3 18 20 21 23 26 27 29 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-2"}', values: '7 8 8+2x2 15+2x3 24+2x3 33+2x2 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-2"}', values: '8 11+2x3 20+2x3 29+2x3 38+2x2 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-2"}', values: '9 12+2x3 21+2x3 30+2x3 39+2x2 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '9 12+2x3 21+2x3 30+2x3 39+2x2 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '7+0x15 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '14+0x15 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '23+0x15 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.008",node="master-0"}', values: '34+0x15 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.016",node="master-0"}', values: '36+0x15 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.032",node="master-0"}', values: '38+0x15 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.512",node="master-0"}', values: '38+0x15 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="1.024",node="master-0"}', values: '39 42+2x3 51+2x2 59 64 67+6x2 82+2x2 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '39 42+2x3 51+2x2 59 64 67+6x2 82+2x2 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '3 4 6+0x2 8+0x3 10+1x2 14+1x3 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '6+2x2 10 11+2x2 15 17 21 24 26+3x3 37 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.004",node="master-1"}', values: '16+2x2 21 22 25+2x3 36 40 43+5x2 56 58 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '31+2x4 42+2x3 53+4x2 66 72+3x2 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.016",node="master-1"}', values: '38+2x4 49 51 54 56 61+4x2 74 80+3x2 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.032",node="master-1"}', values: '39+2x4 50 52 55 57 62+4x2 75 81+3x2 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '39+2x4 50 52 55 57 62+4x2 75 81+3x2 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '11 13+0x3 14 15 17 20 24 24 29 30 32 32 34 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.002",node="master-2"}', values: '16 18 18+2x2 25+2x2 33 37 38 44 49 52 52 54 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.004",node="master-2"}', values: '27 30 31+2x2 38+2x2 46 51 52 58 65 68 68 70 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.008",node="master-2"}', values: '32 35+2x3 44+2x2 53 58 60 66 73 76+2x2 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.016",node="master-2"}', values: '40 43+2x3 52+2x2 61 66 68 74 81 84+2x2 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '40 43+2x3 52+2x2 61 66 68 74 81 84+2x2 stale'}
-  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-0"}', values: '24576+0x15 stale'}
-  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-1"}', values: '24576+0x15 stale'}
-  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-2"}', values: '24576+0x12 32768+0x2 stale'}
-  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-0"}', values: '16384+0x9 20480 24576+0x4 stale'}
-  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-1"}', values: '16384+0x10 24576+0x4 stale'}
-  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-2"}', values: '16384+0x9 24576+0x5 stale'}
-  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '1+0x15 stale'}
-  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '1+0x15 stale'}
-  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '1+0x15 stale'}
-  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="4fe026207995a320",job="etcd",node="master-2"}', values: '1+0x15 stale'}
-  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="b83f7752604dc923",job="etcd",node="master-2"}', values: '1+0x15 stale'}
-  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="c35b71d297498dc2",job="etcd",node="master-2"}', values: '1+0x15 stale'}
-  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="4fe026207995a320",job="etcd",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="b83f7752604dc923",job="etcd",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="c35b71d297498dc2",job="etcd",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-1"}', values: '2+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0032",node="master-1"}', values: '2+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0064",node="master-1"}', values: '4+0x10 5+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-1"}', values: '8+0x4 9+0x5 10+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-1"}', values: '8+0x4 9+0x5 10+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-1"}', values: '8+0x4 10+0x5 12+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-1"}', values: '8+0x4 10+0x5 12+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-2"}', values: '2+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0064",node="master-2"}', values: '2+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-2"}', values: '4+0x9 5+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-2"}', values: '8+0x3 9+0x5 10+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-0"}', values: '0+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0032",node="master-0"}', values: '0+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0064",node="master-0"}', values: '2+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-0"}', values: '5+0x3 6+0x5 7+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-0"}', values: '6+0x3 7+0x5 8+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-0"}', values: '6+0x3 7+0x5 9+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-0"}', values: '6+0x3 8+0x5 10+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-0"}', values: '6+0x3 8+0x5 10+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-1"}', values: '2+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-1"}', values: '2+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-1"}', values: '2+0x10 3+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-1"}', values: '2+0x10 4+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-1"}', values: '2+0x4 4+0x5 6+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-1"}', values: '4+0x4 6+0x5 8+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-1"}', values: '4+0x4 6+0x5 8+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-1"}', values: '6+0x4 8+0x5 10+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-1"}', values: '8+0x4 10+0x5 12+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-1"}', values: '8+0x4 10+0x5 12+0x4 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-0"}', values: '0+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0032",node="master-0"}', values: '0+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0064",node="master-0"}', values: '2+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-0"}', values: '5+0x3 6+0x5 7+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-0"}', values: '6+0x3 7+0x5 8+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-0"}', values: '6+0x3 7+0x5 9+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-0"}', values: '6+0x3 8+0x5 10+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-0"}', values: '6+0x3 8+0x5 10+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-2"}', values: '2+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-2"}', values: '2+0x15 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-2"}', values: '2+0x9 4+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.2048",node="master-2"}', values: '2+0x3 4+0x5 6+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-2"}', values: '4+0x3 6+0x5 8+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-2"}', values: '4+0x3 6+0x5 8+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-2"}', values: '6+0x3 8+0x5 10+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 stale'}
-  - {series: 'etcd_server_has_leader{job="etcd",node="master-0"}', values: '1+0x15 stale'}
-  - {series: 'etcd_server_has_leader{job="etcd",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'etcd_server_has_leader{job="etcd",node="master-2"}', values: '1+0x15 stale'}
-  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="4fe026207995a320"}', values: '1+0x15 stale'}
-  - {series: 'etcd_server_id{job="etcd",node="master-1",server_id="c35b71d297498dc2"}', values: '1+0x15 stale'}
-  - {series: 'etcd_server_id{job="etcd",node="master-2",server_id="b83f7752604dc923"}', values: '1+0x15 stale'}
-  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-0"}', values: '1+0x15 stale'}
-  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-2"}', values: '1+0x15 stale'}
-  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-0"}', values: '0+0x7 1 2 2+2x2 6+0x2 stale'}
-  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-1"}', values: '0+0x15 stale'}
-  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-2"}', values: '0+0x15 stale'}
-  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-0"}', values: '8589934592+0x15 stale'}
-  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-1"}', values: '8589934592+0x15 stale'}
-  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-2"}', values: '8589934592+0x15 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="MemberList",job="etcd",node="master-0"}', values: '0+0x11 1+0x3 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Range",job="etcd",node="master-0"}', values: '0 3 3+1x3 6+0x2 8+1x3 11+0x2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="Range",job="etcd",node="master-0"}', values: '0 0 2 3+0x5 6 7 10 11 13+1x2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-0"}', values: '32+0x7 33+0x4 34+0x2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-2"}', values: '1+0x7 2 3 3+2x2 7+0x2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-0"}', values: '259 266 280 290 306+12x2 344 360 370 386 397 409 425+13x2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-1"}', values: '153 169 178 191 203 216 227 241 253 266 276 291 301 313 326 341 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-2"}', values: '168 178 191 202 215 226+13x3 277 291 299+13x3 349 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Put",job="etcd",node="master-0"}', values: '1+0x6 2+0x8 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Put",job="etcd",node="master-1"}', values: '0+0x3 1+2x4 10 10+1x2 12 12 14 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Put",job="etcd",node="master-2"}', values: '0 3 5+1x2 7+0x2 8 10+1x2 15 17+1x2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-0"}', values: '252 256 267 275 290 301 311 324 340 347 359+9x2 391 402 415 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-1"}', values: '236 256 268 284 302 317 334 352+17x2 401 420 434 450+19x2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-2"}', values: '251 265+16x2 314 330 347+18x2 399 417 429 447 466 483 498 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-0"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-2"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-0"}', values: '263 273 291 305 327 343 357 376 398 412 431 446+17x3 517 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-1"}', values: '244 265 277 294 312+17x2 364 381 399 414 434 448 465 484 504 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-2"}', values: '260 274 291 307 325 341+18x2 397 412 431 443+19x2 499 514 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="Unknown",grpc_method="Alarm",job="etcd",node="master-0"}', values: '0+0x7 1 2 2+2x2 6+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-0"}', values: '4+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-0"}', values: '16+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-0"}', values: '24+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-0"}', values: '32+0x7 33+0x4 34+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.25",node="master-0"}', values: '32+0x7 33+0x4 34+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.5",node="master-0"}', values: '32+0x7 34 35 35+2x2 40+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-0"}', values: '32+0x7 34 35 35+2x2 40+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-2"}', values: '0+0x8 1 1 3 4+0x3 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-2"}', values: '0+0x7 1 2 2+2x2 6+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-2"}', values: '1+0x7 2 3 3+2x2 7+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-2"}', values: '1+0x7 2 3 3+2x2 7+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-0"}', values: '232 236 245 251 263 271 281 292 302 309 320+8x2 347 355 364 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-0"}', values: '252 257 266 274 288 297 307 319 330 338 351 360 368 382 391 401 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-0"}', values: '258 263 274 284 299 308 318+12x2 352 365+9x2 398 409 421 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-0"}', values: '259 265 277 287 302 311 321+12x2 355 369+9x2 402 413 425 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-0"}', values: '259 265 277 287 302+10x2 334 346 356 370+9x2 403 414 426 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.25",node="master-0"}', values: '259 266 278 288 303 314 324+12x2 358 372+10x2 407 418 430 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.5",node="master-0"}', values: '259 266 278 288 304+12x2 341 355 365 380 390 401 416 429 441 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="1",node="master-0"}', values: '259 266 280 290 306+12x2 344 360 370 386 396 409 425+13x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="2.5",node="master-0"}', values: '259 266 280 290 306+12x2 344 360 370 386 397 410 426+13x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-0"}', values: '259 266 280 290 306+12x2 344 360 370 386 397 410 426+13x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-1"}', values: '152 168 177 190 202 215 226 240 252 265 275 290 300 311 324 339 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-1"}', values: '153 169 178 191 203 216 227 241 253 266 276 291 301 313 326 341 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-1"}', values: '153 169 178 191 203 216 227 241 253 266 276 291 301 313 326 341 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-2"}', values: '167 176 189 200 212 223+13x3 274 288 296+13x2 334 345 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-2"}', values: '168 177 190 201 214 225+13x3 276 290 298+13x3 348 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-2"}', values: '169 178 191 202 215 226+13x3 277 291 299+13x3 349 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-2"}', values: '169 178 191 202 215 226+13x3 277 291 299+13x3 349 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.005",node="master-0"}', values: '0+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.5",node="master-0"}', values: '0+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="1",node="master-0"}', values: '1+0x6 2+0x8 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="+Inf",node="master-0"}', values: '1+0x6 2+0x8 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.005",node="master-1"}', values: '0+0x3 1+2x3 8 9 9+1x2 11 11 12 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.01",node="master-1"}', values: '0+0x3 1+2x4 10 10+1x2 12 12 14 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="+Inf",node="master-1"}', values: '0+0x3 1+2x4 10 10+1x2 12 12 14 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.005",node="master-2"}', values: '0 1 1 2+0x5 3+0x2 5 7 7 8 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.01",node="master-2"}', values: '0 2+1x2 4+0x3 5 7+1x2 12 14+1x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.025",node="master-2"}', values: '0 3 5+1x2 7+0x2 8 10+1x2 15 17+1x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="+Inf",node="master-2"}', values: '0 3 5+1x2 7+0x2 8 10+1x2 15 17+1x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-0"}', values: '155 155 157 160 168 172 178 188 196 196+2x2 201 207 209 212 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-0"}', values: '205 205 210 213 221 227 235 246 254 255 264 268 269 278 285 290 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-0"}', values: '241 244 254 258 268 275 283 294 304 306 318+4x2 336 346 355 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-0"}', values: '250 253 264 268 280+8x2 307 318 321 333+4x2 351+10x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-0"}', values: '251 254 265 269 281+8x2 308 319 322 334+4x2 352+11x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-0"}', values: '251 254 265 271 284+8x2 311 322 326 338+5x2 358+11x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-0"}', values: '251 256 269 277 292 301 311+12x2 341 354 361 367+12x3 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="1",node="master-0"}', values: '252 258 271 281 297 308 318 331 343 354 368 378 387 400 412 425 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="2.5",node="master-0"}', values: '252 259 272 282 298 310 320 333 349 361 375 388 399 415 427 441 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-0"}', values: '252 259 272 282 298 310 320 333 349 361 375 388 399 415 427 441 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-1"}', values: '197 216+8x2 244 256 271 287 302 316 327 342 356 371 388 402 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-1"}', values: '223 242+12x2 284 299 317+16x2 366 381 399 413 428 447 465 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-1"}', values: '236 256 268 284 302 317 335+17x3 401 420 434 450+19x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-1"}', values: '236 256 268 284 302 317 335+17x3 401 420 434 450+19x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-2"}', values: '146 154 161 170 178+13x2 220 232 240+11x2 275 291 306 315 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-2"}', values: '206 218 229 243 259 273 286 303+14x2 347 359 377+17x2 425 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-2"}', values: '246 260+15x2 307 323 340 358 375 391 409 421 439 458 475 490 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-2"}', values: '251 265+16x2 314 330 347+18x2 399 417 429 447 466 483 498 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-2"}', values: '251 265+16x2 314 330 347+18x2 399 417 429 447 466 483 498 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-0"}', values: '0+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.01",node="master-0"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-0"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-1"}', values: '0+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.01",node="master-1"}', values: '0+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.025",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-2"}', values: '0+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.01",node="master-2"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-2"}', values: '1+0x15 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-0"}', values: '257 260 271 278 291 301 308 320 334 342 354 359 367 380 390 401 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-0"}', values: '258 261 272 279 292 302 309 322 336 344 356 361 369 382 392 403 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-0"}', values: '258 261 272 280 293 303 311 324 338 346 358 363 371 384 394 405 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.05",node="master-0"}', values: '259 263 274 282 295 306 314 327 341 349 361 366 374 387 397 408 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.1",node="master-0"}', values: '259 263 274 282 295 306 314 327 341 350 362 367 375 389 399 410 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.25",node="master-0"}', values: '259 263 275 283 296 307 315 328 342 351 365 371 380 395+11x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.5",node="master-0"}', values: '260 265 277 285 299 310 318 331 345 354 368 377 387 402 413 425 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="1",node="master-0"}', values: '262 269 285 295 312 325 336 351 371 383 401 414 429 446+14x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="2.5",node="master-0"}', values: '263 273 291 305 327 343 357 376 398 412 431 446+17x3 517 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-0"}', values: '263 273 291 305 327 343 357 376 398 412 431 446+17x3 517 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-1"}', values: '243 264 276 293 311+17x2 363 380 398 413 433 447 464 483 503 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-1"}', values: '244 265 277 294 312+17x2 364 381 399 414 434 448 465 484 504 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-1"}', values: '244 265 277 294 312+17x2 364 381 399 414 434 448 465 484 504 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-2"}', values: '260 273+16x2 323 339+18x2 395 410 429 441+19x2 497 512 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-2"}', values: '261 274 291 307 325 341+18x2 397 412 431 443+19x2 499 514 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-2"}', values: '261 274 291 307 325 341+18x2 397 412 431 443+19x2 499 514 stale'}
-  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-2"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-2"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MembershipAsExpected"}', values: '1+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-client",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-metric-client",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="served"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="served"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="served"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="served"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="served"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="served"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="served"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="served"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="served"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="stored"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="false",job="metrics"}', values: '0.1+0x15 stale'}
-  - {series: 'openshift_etcd_operator_last_pass_timestamp_seconds{job="metrics"}', values: '-9+55x10 658 717 778+55x2 stale'}
-  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="voter"}', values: '1+0x15 stale'}
-  - {series: 'openshift_etcd_operator_member{health="healthy",id="b83f7752604dc923",job="metrics",member="master-2",role="voter"}', values: '1+0x15 stale'}
-  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="leader"}', values: '1+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="leader"}', values: '1+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="learner"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="unstarted"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="voter"}', values: '2+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="leader"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="learner"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="unstarted"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="voter"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="leader"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="learner"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="unstarted"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="voter"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="current"}', values: '1+0x15 stale'}
-  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="target"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="current"}', values: '1+0x15 stale'}
-  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="target"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="current"}', values: '1+0x15 stale'}
-  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="target"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_node_revision{job="metrics",state="latest"}', values: '1+0x15 stale'}
-  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="defragmentation"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="maintenance"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="replacement"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="rollout"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_replacements_total{job="metrics"}', values: '0+0x15 stale'}
-  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="metrics-signer-ca"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="signer-ca"}', values: '1824.9991217+0x15 stale'}
-  - {series: 'process_start_time_seconds{job="etcd",node="master-0"}', values: '-82+55x15 stale'}
-  - {series: 'process_start_time_seconds{job="etcd",node="master-1"}', values: '-82+55x15 stale'}
-  - {series: 'process_start_time_seconds{job="etcd",node="master-2"}', values: '-82+55x15 stale'}
-  - {series: 'process_start_time_seconds{job="metrics"}', values: '-41+55x15 stale'}
-  - {series: 'scrape_samples_scraped{job="etcd",node="master-0"}', values: '2118+0x15 stale'}
-  - {series: 'scrape_samples_scraped{job="etcd",node="master-1"}', values: '2096 2119+0x14 stale'}
-  - {series: 'scrape_samples_scraped{job="etcd",node="master-2"}', values: '2118+0x15 stale'}
-  - {series: 'scrape_samples_scraped{job="metrics"}', values: '1860+0x15 stale'}
-  - {series: 'up{job="etcd",node="master-0"}', values: '1+0x15 stale'}
-  - {series: 'up{job="etcd",node="master-1"}', values: '1+0x15 stale'}
-  - {series: 'up{job="etcd",node="master-2"}', values: '1+0x15 stale'}
-  - {series: 'up{job="metrics"}', values: '1+0x15 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '3+0x27 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-0"}', values: '5+0x27 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-0"}', values: '6+0x27 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-0"}', values: '7+0x27 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="2.048",node="master-0"}', values: '7+0x27 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="4.096",node="master-0"}', values: '7+0x4 8+2x8 25+2x10 46+1x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '7+0x4 8+2x8 25+2x10 46+1x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '0 0 1+0x2 3 4 4+1x4 10+1x2 14+0x4 15 16 16 17+0x2 18 18 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '0 0 1+0x2 3 5 5 7+1x2 11 13+1x2 17 17+1x2 19 20 22+1x2 24 26 27 27 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-1"}', values: '1 1 2 2 3+2x2 8 10 11+2x3 18+2x2 23 25 26 26+2x4 34 36+1x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '3 3 4 4 5+2x8 22+2x10 42 44+1x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-1"}', values: '4 4 5 5 6+2x8 23+2x10 43 45+1x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-1"}', values: '6 6 7 7 8+2x8 25+2x10 45 47+1x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-1"}', values: '7 7 8 8 9+2x8 26+2x10 46 48+1x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '7 7 8 8 9+2x8 26+2x10 46 48+1x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '1+0x7 2+1x4 8 10 10+1x2 12+0x4 14+1x2 16 16 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-2"}', values: '3+0x4 4 6 6 8+1x2 12 13+2x2 18+1x3 21+0x2 23 25 26 28+0x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-2"}', values: '5+0x4 7 10 11+2x2 16+2x4 25+1x2 29+1x3 34 36 37 39 40 40 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-2"}', values: '7+0x4 9 12 13+2x7 28 29+2x7 44 46+1x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-2"}', values: '8+0x4 10 13 14+2x7 29+2x8 46 48+1x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '8+0x4 10 13 14+2x7 29+2x8 46 48+1x2 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '6+1x2 8+0x24 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '11+1x2 13+0x24 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '15 17 18+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.008",node="master-0"}', values: '16 18 19+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.016",node="master-0"}', values: '16 18 19+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.032",node="master-0"}', values: '17 19 20+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.064",node="master-0"}', values: '18 20 21+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="1.024",node="master-0"}', values: '18 20 21+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="2.048",node="master-0"}', values: '18 20 21+0x2 23+2x6 38+4x2 48+2x9 70+4x2 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '18 20 21+0x2 23+2x6 38+4x2 48+2x9 70+4x2 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '3+0x7 5+1x3 10 14 14+1x2 16+1x4 20 20 22 27 29 30 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '10 11+0x2 12+2x2 17+2x2 22+2x2 31 33+1x2 35 37 38 40+1x2 42 44 50 53 55 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.004",node="master-1"}', values: '15+1x2 17 18+2x8 40+2x2 45+2x4 54 56 56 58 64 68 70 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '18 20 21 21 22+2x7 39 45+2x11 73 77 79 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.016",node="master-1"}', values: '18 20 21 21 22+2x7 40 46+2x11 74 78 80 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.032",node="master-1"}', values: '20 22 23 23 24+2x7 42 48+2x11 76 80 83 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '20 22 23 23 24+2x7 42 48+2x11 76 80 83 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '5 6+0x3 9 11+1x3 16+2x2 23 25+1x2 27 27+2x2 31 33 33 35 40+3x2 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.002",node="master-2"}', values: '12+1x2 14 14 17 19+1x2 23+2x2 30 36 39 41 42 42 43+2x2 48 50 50 52 57 61 64 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.004",node="master-2"}', values: '17 19 20+0x2 23 25+1x2 29+2x2 37 43 46 48+1x2 52+2x6 69+4x2 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.008",node="master-2"}', values: '20 22 23+0x2 26+2x2 31+2x3 41 47 50 52+1x2 56+2x5 69 74+4x2 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.016",node="master-2"}', values: '21 23 24+0x2 27+2x2 32+2x3 42 48 51 53 54+2x7 71 76+4x2 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.032",node="master-2"}', values: '21 23 24+0x2 27+2x2 32+2x3 42 48 51 53 54+2x7 71 76 80 85 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '21 23 24+0x2 27+2x2 32+2x3 42 48 51 53 54+2x7 71 76 80 85 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-0"}', values: '24576+0x27 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-1"}', values: '24576+0x27 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-2"}', values: '24576+0x27 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-0"}', values: '16384+0x16 24576+0x10 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-1"}', values: '16384+0x15 24576+0x11 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-2"}', values: '16384+0x15 20480 24576+0x10 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="4fe026207995a320",job="etcd",node="master-2"}', values: '1+0x27 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="b83f7752604dc923",job="etcd",node="master-2"}', values: '1+0x27 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="c35b71d297498dc2",job="etcd",node="master-2"}', values: '1+0x27 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="4fe026207995a320",job="etcd",node="master-1"}', values: '1+0x27 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="b83f7752604dc923",job="etcd",node="master-1"}', values: '1+0x27 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="c35b71d297498dc2",job="etcd",node="master-1"}', values: '1+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-1"}', values: '4+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0064",node="master-1"}', values: '4+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-1"}', values: '4+0x26 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-1"}', values: '4+0x26 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-1"}', values: '4+0x20 6+0x5 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-1"}', values: '4+0x14 6+0x5 8+0x5 10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-1"}', values: '4+0x8 6+0x5 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-1"}', values: '4+0x8 6+0x5 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-1"}', values: '4+0x2 6+0x5 8+0x5 10+0x5 12+0x5 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-1"}', values: '6+0x2 8+0x5 10+0x5 12+0x5 14+0x5 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-1"}', values: '6+0x2 8+0x5 10+0x5 12+0x5 14+0x5 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-1"}', values: '8+0x2 10+0x5 12+0x5 14+0x5 16+0x5 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-2"}', values: '2+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0064",node="master-2"}', values: '2+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-2"}', values: '2+0x26 3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-2"}', values: '2+0x20 3+0x5 4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-2"}', values: '2+0x20 3+0x5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-2"}', values: '2+0x14 4+0x5 6+0x5 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-2"}', values: '2+0x8 4+0x5 6+0x5 8+0x5 10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-2"}', values: '2+0x2 4+0x5 6+0x5 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-2"}', values: '2+0x2 4+0x5 6+0x5 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-2"}', values: '4+0x2 6+0x5 8+0x5 10+0x5 12+0x5 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-2"}', values: '6+0x2 8+0x5 10+0x5 12+0x5 14+0x5 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-2"}', values: '6+0x2 8+0x5 10+0x5 12+0x5 14+0x5 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-0"}', values: '2+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0064",node="master-0"}', values: '2+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-0"}', values: '2+0x26 3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-0"}', values: '2+0x20 3+0x5 4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-0"}', values: '2+0x20 3+0x5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-0"}', values: '2+0x14 4+0x5 6+0x5 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-0"}', values: '2+0x8 4+0x5 6+0x5 8+0x5 10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-0"}', values: '2+0x2 4+0x5 6+0x5 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-0"}', values: '2+0x2 4+0x5 6+0x5 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-0"}', values: '4+0x2 6+0x5 8+0x5 10+0x5 12+0x5 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-0"}', values: '6+0x2 8+0x5 10+0x5 12+0x5 14+0x5 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-0"}', values: '6+0x2 8+0x5 10+0x5 12+0x5 14+0x5 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-1"}', values: '4+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0064",node="master-1"}', values: '4+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-1"}', values: '4+0x26 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-1"}', values: '4+0x20 5+0x5 7 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-1"}', values: '4+0x20 6+0x5 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-1"}', values: '4+0x14 6+0x5 8+0x5 10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-1"}', values: '4+0x8 6+0x5 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-1"}', values: '4+0x8 6+0x5 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-1"}', values: '4+0x2 6+0x5 8+0x5 10+0x5 12+0x5 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-1"}', values: '6+0x2 8+0x5 10+0x5 12+0x5 14+0x5 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-1"}', values: '6+0x2 8+0x5 10+0x5 12+0x5 14+0x5 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-1"}', values: '8+0x2 10+0x5 12+0x5 14+0x5 16+0x5 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-0"}', values: '0+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0032",node="master-0"}', values: '0+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0064",node="master-0"}', values: '0 0 1+0x5 2+0x5 3+0x13 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-0"}', values: '0 0 1+0x5 2+0x5 3+0x11 4 4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-0"}', values: '4 4 6+0x5 8+0x5 9+0x5 10+0x5 11 11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-0"}', values: '4 4 6+0x5 8+0x5 10+0x5 11+0x5 13 13 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-0"}', values: '4 4 6+0x5 8+0x5 10+0x5 12+0x5 14 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-0"}', values: '4 4 6+0x5 8+0x5 10+0x5 12+0x5 14 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-2"}', values: '0+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0032",node="master-2"}', values: '0+0x27 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0064",node="master-2"}', values: '0 0 1+0x11 2+0x5 3+0x5 4 4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-2"}', values: '1 1 2+0x5 3+0x5 4+0x5 5+0x5 7 7 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-2"}', values: '3 3 5+0x5 7+0x5 9+0x5 11+0x5 13 13 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-2"}', values: '4 4 6+0x5 8+0x5 10+0x5 12+0x5 14 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-2"}', values: '4 4 6+0x5 8+0x5 10+0x5 12+0x5 14 14 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-1"}', values: '1+0x27 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-2"}', values: '1+0x27 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="4fe026207995a320"}', values: '1+0x27 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-1",server_id="c35b71d297498dc2"}', values: '1+0x27 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-2",server_id="b83f7752604dc923"}', values: '1+0x27 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-1"}', values: '1+0x27 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-2"}', values: '1+0x27 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-0"}', values: '0+0x4 1+1x6 9 13+1x3 16+1x6 24 27 28 31 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-1"}', values: '1+0x27 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-2"}', values: '0+0x27 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-0"}', values: '8589934592+0x27 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-1"}', values: '8589934592+0x27 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-2"}', values: '8589934592+0x27 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="MemberList",job="etcd",node="master-0"}', values: '0+0x12 3+0x11 5+2x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Range",job="etcd",node="master-0"}', values: '0+0x4 2+0x6 3 3 4+0x9 5 5 7 7 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-0"}', values: '0+0x25 1 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="MemberList",job="etcd",node="master-0"}', values: '0+0x7 1+1x3 4+0x14 5 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="Range",job="etcd",node="master-0"}', values: '0+0x12 2 6+0x9 7 11 19 23 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-0"}', values: '14 16+0x26 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-1"}', values: '0 0 1+0x25 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-2"}', values: '1+0x11 2 5+0x10 6 8 9 11 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-0"}', values: '121+26x2 198 225 232 241+4x2 256 263 269 272 277 288 294 301+5x3 323 327+7x2 347 352 361 364 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-1"}', values: '60 81 103 123 142 152 163 172 182 193 206 216+11x2 251 260 271 280+10x4 331 341+11x4 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-2"}', values: '55 75 96 116 138+11x2 169 178 188 200 209 220 228 241 250 261 270+10x2 301 309 321 331 343 351+9x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MoveLeader",job="etcd",node="master-1"}', values: '0+0x3 1+0x23 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Put",job="etcd",node="master-0"}', values: '0+0x4 1+1x18 19 20 20 21 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-0"}', values: '113 139+25x2 213 219 226+4x2 243 252 258 261 262 270 276+5x2 289+4x3 307 313 318+0x2 319 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-1"}', values: '115+26x2 192 214 227 241 252 262 276+13x2 313 323 338+13x2 376 387 400+12x2 437+13x2 474 484 495 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-2"}', values: '110 136+25x3 225 239 250 260+14x2 300 310 321 336+13x2 373 385 398 410 420 434 447 461+10x2 493 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-1"}', values: '0 0 1+0x25 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-2"}', values: '1+0x27 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-0"}', values: '119+26x2 196 223 232 247+12x2 284 298 311 323+13x2 363 377+12x2 414 428 439 454+14x2 488 504 510 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-1"}', values: '121 147 175 200 224 237 252+11x2 288 303+12x2 337 353 366 380+12x2 417 430 442 456 469 483+11x3 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-2"}', values: '117+26x2 194 220 234 249+11x2 285 300 312+11x2 350 363 377 388+13x3 437 452 465 480 490 501 513 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Put",job="etcd",node="master-0"}', values: '0+0x4 1 1+1x7 8 8 9 9+1x5 14 14 15 15 16 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unknown",grpc_method="Alarm",job="etcd",node="master-0"}', values: '0+0x11 1 4+0x10 5 7 8 10 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unknown",grpc_method="Put",job="etcd",node="master-0"}', values: '0+0x5 1+0x7 2 3+0x7 4 5+0x3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-0"}', values: '4+0x27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-0"}', values: '12 14+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-0"}', values: '14 16+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.25",node="master-0"}', values: '14 16+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.5",node="master-0"}', values: '14 16+0x10 17 20+0x10 21 23 24 26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-0"}', values: '14 16+0x10 17 20+0x10 21 23 24 26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-1"}', values: '0 0 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-1"}', values: '0 0 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-2"}', values: '0+0x11 1 3+0x10 4 6 7 7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-2"}', values: '1+0x11 2 5+0x10 6 8+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-2"}', values: '1+0x11 2 5+0x10 6 8 9 11 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-2"}', values: '1+0x11 2 5+0x10 6 8 9 11 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-0"}', values: '113+26x2 190 217 222 229+2x2 239 245 250 252 255 263+4x2 274+3x2 284 286 290+5x2 303 311 313 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-0"}', values: '120+26x2 197 224 229 236 239 241 247 254 259 261 264 272+5x2 285+3x2 295 297 301+5x2 314 322 324 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-0"}', values: '121+26x2 198 225 230 237 240 242 248 255 260 262 265 274+5x2 287+3x2 297 299+5x3 317 325 327 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-0"}', values: '121+26x2 198 225 230 237+3x2 249 256 261 263 266 275+5x2 288+3x2 298 300+5x3 318 326 328 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-0"}', values: '121+26x2 198 225 230 237+3x2 249 256 261 263 266 275+5x2 288 291 295 301 303+5x3 321 329 331 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.25",node="master-0"}', values: '121+26x2 198 225 230 237+3x2 249 256 261 263 266 275+5x2 288 291 295 301 303+5x3 321 329 332 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.5",node="master-0"}', values: '121+26x2 198 225 231 240+4x2 254 261 267 270 274 283 289 296+5x3 318 321+6x2 338 342 351 355 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="1",node="master-0"}', values: '121+26x2 198 225 231 240+4x2 255 262 268 271 275 285 291 298+5x3 320 324 331 337 342 346 355 359 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="2.5",node="master-0"}', values: '121+26x2 198 225 232 241 245 250+8x2 273 276 282 293 299 306+5x3 328 332+7x2 352 358 368 373 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="5",node="master-0"}', values: '121+26x2 198 225 232 241 245 250+8x2 273 276 284 295 301 308+5x3 330 334+7x2 354 361 372 377 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="10",node="master-0"}', values: '121+26x2 198 225 232 241 245 250+8x2 273 276 284 295 301 308+5x3 330 334+7x2 354 361 372 378 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-0"}', values: '121+26x2 198 225 232 241 245 250+8x2 273 276 284 295 301 308+5x3 330 334+7x2 354 361 372 378 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-1"}', values: '58 79 101 121 140 150 161 170 180 191 204 214 225 235 248 257 268 277+10x4 328 338+11x4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-1"}', values: '59 80 102 122 141 151 162 171 181 192 205 215+11x2 250 259 270 279+10x4 330 340+11x4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-1"}', values: '60 81 103 123 142 152 163 172 182 193 206 216+11x2 251 260 271 280+10x4 331 341+11x4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-1"}', values: '60 81 103 123 142 152 163 172 182 193 206 216+11x2 251 260 271 280+10x4 331 341+11x4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-2"}', values: '54 74 95 115 137+11x2 168 177 187 199 208 219 227 240 249 260 269+10x2 300 308 320 330 342 350+9x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-2"}', values: '54 74 95 115 137+11x2 168 177 187 199 208 219 227 240 249 260 269+10x2 300 308 320 330 342 350+9x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-2"}', values: '55 75 96 116 138+11x2 169 178 188 200 209 220 228 241 250 261 270+10x2 301 309 321 331 343 351+9x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-2"}', values: '55 75 96 116 138+11x2 169 178 188 200 209 220 228 241 250 261 270+10x2 301 309 321 331 343 351+9x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="0.005",node="master-1"}', values: '0+0x3 1+0x23 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="+Inf",node="master-1"}', values: '0+0x3 1+0x23 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.005",node="master-0"}', values: '0+0x27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.25",node="master-0"}', values: '0+0x27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.5",node="master-0"}', values: '0+0x4 1+1x11 12+1x8 20 21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="1",node="master-0"}', values: '0+0x4 1+1x11 12+1x8 20 21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="2.5",node="master-0"}', values: '0+0x4 2+2x11 25+2x6 38 40 40 41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="5",node="master-0"}', values: '0+0x4 2+2x11 25+2x6 38 40 40 42 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="+Inf",node="master-0"}', values: '0+0x4 2+2x11 25+2x6 38 40 40 42 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-0"}', values: '86 109 134 155 175 178 182+2x2 190 195 197+0x2 201 204+2x2 208 210 210 212 215 216 220+0x3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-0"}', values: '107+25x3 205 208 213 216 218 223 229 232+0x2 237 242+2x2 247 250+2x2 259 264 268+0x3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-0"}', values: '113 139+25x2 213 217 222 225 227 232 239 244 245 245 251 256+3x2 263 266+2x2 275 280 284+0x3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-0"}', values: '113 139+25x2 213 217 222 225 227 232 239 244 245 245 251 256+3x2 263 266+2x2 275 280 284+0x3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-0"}', values: '113 139+25x2 213 217 222 225 227 232 239 244 245 245 251 256+3x2 263 266+2x2 275+5x2 285+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-0"}', values: '113 139+25x2 213 217 222 225 227 232 239 244 245 245 251 256+3x2 263 266+2x2 275+5x2 285+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-0"}', values: '113 139+25x2 213+5x2 226 228 233 240 245+1x2 254 259+3x2 266 269+2x2 278+5x2 289+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="1",node="master-0"}', values: '113 139+25x2 213 220 225 228 230 235 242 247+2x2 261 266+3x2 273 276+2x2 285 290 296 299 306 309 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="2.5",node="master-0"}', values: '113 139+25x2 213 221 228+4x2 245 254 260 264 266 277 283+5x2 296+4x3 314 320 327 331 339 343 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="5",node="master-0"}', values: '113 139+25x2 213 221 228+4x2 245 254 260 264 267 280 286+5x2 299+4x3 317 323 330 334 343 348 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="10",node="master-0"}', values: '113 139+25x2 213 221 228+4x2 245 254 260 264 267 280 286+5x2 299+4x3 317 323 330 334 344 349 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-0"}', values: '113 139+25x2 213 221 228+4x2 245 254 260 264 267 280 286+5x2 299+4x3 317 323 330 334 344 349 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-1"}', values: '110+26x2 187 209 222 236 247 257 271 284 296 306 314 329 342+11x3 387 399 407+12x2 444 455 465 476 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-1"}', values: '114+26x2 191 213 226 240 251 261 275+13x2 312 322 337 350+12x2 385 398 410 420+13x3 470 480 491 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-1"}', values: '114+26x2 191 213 226 240 251 261 275+13x2 312 322 337+13x2 375 386 399 411 421+13x3 471 481 492 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-1"}', values: '115+26x2 192 214 227 241 252 262 276+13x2 313 323 338+13x2 376 387 400+12x2 437+13x2 474 484 495 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-1"}', values: '115+26x2 192 214 227 241 252 262 276+13x2 313 323 338+13x2 376 387 400+12x2 437+13x2 474 484 495 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-2"}', values: '86 107 132 155 176 189 203 211 220+12x2 253+8x2 283 295 306 314 323 334 346 354+12x2 392 402 410 421 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-2"}', values: '98+25x4 212 226 237 246+14x2 285+10x2 320+13x2 357 368 381 393 402 414 427 441+10x2 473 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-2"}', values: '109 135+25x3 224 238 249 259+14x2 299 309 320 335+13x2 372 384 397 409 419+13x2 459+10x2 491 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-2"}', values: '110 136+25x3 225 239 250 260+14x2 300 310 321 336+13x2 373 385 398 410 420 434 447 461+10x2 493 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-2"}', values: '110 136+25x3 225 239 250 260+14x2 300 310 321 336+13x2 373 385 398 410 420 434 447 461+10x2 493 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-0"}', values: '0+0x27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.01",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-1"}', values: '0 0 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-1"}', values: '0 0 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-2"}', values: '1+0x27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-2"}', values: '1+0x27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-0"}', values: '119+26x2 196 223 228 232 234 237 241+3x2 247 249 257 260 262+1x2 267 271 271 274+4x2 284 294 295 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-0"}', values: '119+26x2 196 223 228 232 234 237 241+3x2 247 249 257 261 263+1x2 268 272 272 275+4x2 285 295 296 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-0"}', values: '119+26x2 196 223 228 232 234 237 241+3x2 247 249 258 262 264+1x2 269 273 274 277 282 286 288 298 300 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.05",node="master-0"}', values: '119+26x2 196 223 228 232 234 237 242 246 249 251 254 264+4x2 274 276 279 283 284 287 292 296 298 308 310 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.1",node="master-0"}', values: '119+26x2 196 223 229 234 236 239 245 250 253 255 259 269+4x2 280 282 285 289 290 293+5x2 305 315 317 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.25",node="master-0"}', values: '119+26x2 196 223 229 234 236 239 246 251 255 257 261 271+4x2 282 284 287 291 293 297+5x2 310 320 323 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.5",node="master-0"}', values: '119+26x2 196 223+6x2 238 242 249+6x2 263 267 277 282 286 289 291 294 298 300 305+6x2 320 331 334 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="1",node="master-0"}', values: '119+26x2 196 223 230 238 242 248 257 265 272 277 285 296+6x2 313 317 322 328 332 338+7x2 356 369 373 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="2.5",node="master-0"}', values: '119+26x2 196 223 232 247+12x2 284 298 311 323+13x2 363 377+12x2 414 428 439 454+14x2 488 504 510 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-0"}', values: '119+26x2 196 223 232 247+12x2 284 298 311 323+13x2 363 377+12x2 414 428 439 454+14x2 488 504 510 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-1"}', values: '121 147 175 200 224 237 252+11x2 288 303+12x2 337 353 366 380+12x2 417 430 442 456 469 483+11x3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-1"}', values: '121 147 175 200 224 237 252+11x2 288 303+12x2 337 353 366 380+12x2 417 430 442 456 469 483+11x3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-2"}', values: '117+26x2 194 220 234 249+11x2 285 300 312+11x2 350 363 377 388+13x3 437 452 465 480 490 501 513 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-2"}', values: '117+26x2 194 220 234 249+11x2 285 300 312+11x2 350 363 377 388+13x3 437 452 465 480 490 501 513 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-0"}', values: '0+0x27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-0"}', values: '0+0x27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-0"}', values: '0+0x25 1 1 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-2"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-2"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MembershipAsExpected"}', values: '1+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-client",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-metric-client",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="served"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="served"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="served"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="served"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="served"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="served"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="served"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="served"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="served"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="stored"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="false",job="metrics"}', values: '0.1+0x27 stale'}
+  - {series: 'openshift_etcd_operator_last_pass_timestamp_seconds{job="metrics"}', values: '-4 56+55x12 831+55x12 1612 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="voter"}', values: '1+0x27 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="b83f7752604dc923",job="metrics",member="master-2",role="voter"}', values: '1+0x27 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="leader"}', values: '1+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="leader"}', values: '1+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="learner"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="unstarted"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="voter"}', values: '2+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="leader"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="learner"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="unstarted"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="voter"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="leader"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="learner"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="unstarted"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="voter"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="current"}', values: '1+0x27 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="target"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="current"}', values: '1+0x27 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="target"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="current"}', values: '1+0x27 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="target"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",state="latest"}', values: '1+0x27 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="defragmentation"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="maintenance"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="replacement"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="rollout"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_replacements_total{job="metrics"}', values: '0+0x27 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="metrics-signer-ca"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="signer-ca"}', values: '1824.9992724+0x27 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-0"}', values: '-792+0x27 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-1"}', values: '-792+0x27 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-2"}', values: '-792+0x27 stale'}
+  - {series: 'process_start_time_seconds{job="metrics"}', values: '-192+0x27 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-0"}', values: '2095+0x4 2118+0x22 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-1"}', values: '2098+0x3 2121+0x23 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-2"}', values: '2095+0x4 2118+0x22 stale'}
+  - {series: 'scrape_samples_scraped{job="metrics"}', values: '1805 1859+0x26 stale'}
+  - {series: 'up{job="etcd",node="master-0"}', values: '1+0x27 stale'}
+  - {series: 'up{job="etcd",node="master-1"}', values: '1+0x27 stale'}
+  - {series: 'up{job="etcd",node="master-2"}', values: '1+0x27 stale'}
+  - {series: 'up{job="metrics"}', values: '1+0x27 stale'}
   promql_expr_test:
   - expr: group by (alertname, node) (last_over_time(ALERTS{alertstate="firing",alertname!="etcdMemberCommunicationSlow"}[1d]))
-    eval_time: 15m0s
+    eval_time: 27m0s
     exp_samples:
     - {labels: '{alertname="etcdHighFsyncDurations",node="master-0"}', value: 1}
     - {labels: '{alertname="etcdHighCommitDurations",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdGRPCReadRequestsSlow",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdGRPCWriteRequestsSlow",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdHighNumberOfFailedProposals",node="master-0"}', value: 1}

@@ -1,9 +1,9 @@
 name: slow-disk
-about: Each sync of one member takes 0.6 s (situation M2). It needs strace, and --fsync.
+about: Each sync of one member takes 1.2 s, and some of its clients give up (situation M2). It needs strace, and --fsync.
 control-planes: 3
 private-etcd: true
-alerts: [etcdHighFsyncDurations, etcdHighCommitDurations]
-deadline: 5m
+alerts: [etcdHighFsyncDurations, etcdHighCommitDurations, etcdGRPCReadRequestsSlow, etcdGRPCWriteRequestsSlow, etcdHighNumberOfFailedProposals]
+deadline: 6m
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
@@ -15,6 +15,8 @@ steps:
     - -c
     - |
       pid=$$(grep -lzx ETCD_NAME=master-0 /proc/[0-9]*/environ | cut -d/ -f3)
-      timeout 80 strace -fqq -o /dev/null -e trace=fdatasync -e inject=fdatasync:delay_exit=600ms -p "$$pid" &
-      while ((SECONDS < 80)); do etcdctl put a b; sleep 2; done
-    within: 2m
+      etcdctl move-leader "$$(etcdctl member list | grep master-1 | cut -d, -f1)"
+      export ETCDCTL_ENDPOINTS=$$(etcdctl member list | grep master-0 | cut -d, -f5 | tr -d ' ')
+      timeout 120 strace -fqq -o /dev/null -e trace=fdatasync -e inject=fdatasync:delay_exit=1200ms -p "$$pid" &
+      while ((SECONDS < 120)); do etcdctl put a b; etcdctl put a c --command-timeout 0.5s; etcdctl get a; sleep 1; done
+    within: 3m

@@ -1,0 +1,424 @@
+# hack/record-alerts.sh has recorded this in scenario members-differ. People write the interval, and the expected samples at the end.
+rule_files: [../rules.yaml]
+evaluation_interval: 2m0s
+tests:
+- interval: 2m0s
+  input_series:
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '_x1 8+0x10 10+0x6 stale _x4 8+0x6 9+0x4 10 11 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '_x1 8+0x10 10+0x6 stale _x4 8+0x6 9+0x4 10 11 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '_x1 8+0x10 10+0x6 stale _x4 8 8 9+0x4 10+0x4 11 12 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-0"}', values: '_x1 8+0x10 10+0x6 stale _x4 9 9 10+0x4 11+0x4 12 13 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-0"}', values: '_x1 9+0x10 11+0x6 stale _x4 9 9 10+0x4 11+0x4 12 13 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-0"}', values: '_x1 9+0x10 11+0x6 stale _x4 9 9 10+0x4 11+0x4 12 13 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-0"}', values: '_x1 9+0x10 11+0x6 stale _x4 10 10 11+0x4 12+0x4 13 14 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '_x1 9+0x10 11+0x6 stale _x4 10 10 11+0x4 12+0x4 13 14 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '8 8 9+0x9 10+0x6 11+0x2 12 12 15 15 16+0x4 17 17 stale _x3 7 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '9 9 10+0x9 11+0x6 12+0x2 13 13 16 16 17+0x4 18 18 stale _x3 7 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '9 9 10+0x9 11+0x6 12+0x2 13 13 16 16 17+0x4 18 18 stale _x3 7 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '_x1 6 7+0x10 8+0x5 9+0x4 10 10 11 11 stale _x2 7+0x5 8 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-2"}', values: '_x1 7 8+0x10 9+0x5 10+0x2 11 11 12 12 13 13 stale _x2 7+0x5 8 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-2"}', values: '_x1 7 8+0x10 9+0x5 10+0x2 11 11 12 12 13 13 stale _x2 7+0x5 8 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-2"}', values: '_x1 8 9+0x10 10+0x5 11+0x2 12 12 13 13 14 14 stale _x2 7+0x5 8 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-2"}', values: '_x1 8 9+0x10 10+0x5 11+0x2 12 12 13 13 14 14 stale _x2 7+0x5 8 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-2"}', values: '_x1 9 10+0x10 11+0x5 12+0x2 13 13 14 14 15 15 stale _x2 7+0x5 8 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '_x1 9 10+0x10 11+0x5 12+0x2 13 13 14 14 15 15 stale _x2 7+0x5 8 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '_x1 0+0x17 stale _x4 0+0x13 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '_x1 0+0x17 stale _x4 0+0x13 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '_x1 0+0x17 stale _x4 1+0x13 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.032",node="master-0"}', values: '_x1 0+0x17 stale _x4 1+0x13 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.064",node="master-0"}', values: '_x1 0+0x17 stale _x4 2+0x13 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '_x1 0+0x17 stale _x4 2+0x13 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-0"}', values: '_x1 28672+0x17 stale _x4 24576+0x13 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-1"}', values: '24576+0x32 stale _x3 32768 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-2"}', values: '_x1 24576+0x26 stale _x2 32768+0x6 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-0"}', values: '_x1 24576+0x17 stale _x4 24576+0x13 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-1"}', values: '20480 20480 24576+0x30 stale _x3 24576 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-2"}', values: '_x1 24576+0x26 stale _x2 24576+0x6 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="31c8fdbea74d3699",job="etcd",node="master-0"}', values: '_x1 1+0x10 0+0x6 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '_x1 1+0x17 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '_x1 1+0x17 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '_x1 1+0x17 stale'}
+  - {series: 'etcd_network_known_peers{Local="7a510578eb53665f",Remote="31c8fdbea74d3699",job="etcd",node="master-0"}', values: '_x24 0+0x13 stale'}
+  - {series: 'etcd_network_known_peers{Local="7a510578eb53665f",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '_x24 0+0x13 stale'}
+  - {series: 'etcd_network_known_peers{Local="7a510578eb53665f",Remote="7a510578eb53665f",job="etcd",node="master-0"}', values: '_x24 1+0x13 stale'}
+  - {series: 'etcd_network_known_peers{Local="7a510578eb53665f",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '_x24 1+0x13 stale'}
+  - {series: 'etcd_network_known_peers{Local="7a510578eb53665f",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '_x24 1+0x13 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="31c8fdbea74d3699",job="etcd",node="master-2"}', values: '_x1 1 0+0x25 stale _x2 0+0x6 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="4fe026207995a320",job="etcd",node="master-2"}', values: '_x1 1+0x17 0+0x8 stale _x2 0+0x6 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="7a510578eb53665f",job="etcd",node="master-2"}', values: '_x22 1+0x5 stale _x2 1+0x6 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="b83f7752604dc923",job="etcd",node="master-2"}', values: '_x1 1+0x26 stale _x2 1+0x6 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="c35b71d297498dc2",job="etcd",node="master-2"}', values: '_x1 1+0x26 stale _x2 1+0x6 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="31c8fdbea74d3699",job="etcd",node="master-1"}', values: '1 1 0+0x30 stale _x3 0 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="4fe026207995a320",job="etcd",node="master-1"}', values: '1+0x18 0+0x13 stale _x3 0 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="7a510578eb53665f",job="etcd",node="master-1"}', values: '_x22 1+0x10 stale _x3 1 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="b83f7752604dc923",job="etcd",node="master-1"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="c35b71d297498dc2",job="etcd",node="master-1"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="31c8fdbea74d3699",job="etcd",le="0.0001",node="master-0"}', values: '_x1 4+2x11 26+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="31c8fdbea74d3699",job="etcd",le="+Inf",node="master-0"}', values: '_x1 4+2x11 26+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="31c8fdbea74d3699",job="etcd",le="0.0001",node="master-1"}', values: '2+2x2 6+0x29 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="31c8fdbea74d3699",job="etcd",le="+Inf",node="master-1"}', values: '2+2x2 6+0x29 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="31c8fdbea74d3699",job="etcd",le="0.0001",node="master-2"}', values: '_x1 4 6+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="31c8fdbea74d3699",job="etcd",le="+Inf",node="master-2"}', values: '_x1 4 6+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-1"}', values: '2+0x32 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-1"}', values: '2+0x32 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-1"}', values: '2+0x16 3+0x15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-1"}', values: '2 2 4+0x5 6+1x3 9+0x4 10+0x15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-1"}', values: '3 3 5+0x5 7+1x3 10+0x4 11+0x15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-1"}', values: '4 4 6+0x5 8+1x3 11+0x4 12+0x15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-1"}', values: '6 6 8+0x5 10+1x3 13+0x4 14+0x15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-1"}', values: '8 8 10+0x5 12+1x3 15+0x4 16+0x15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-1"}', values: '8 8 10+0x5 12+1x3 15 15 16+0x2 17+0x15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-2"}', values: '_x1 2+0x26 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-2"}', values: '_x1 2+0x26 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-2"}', values: '_x1 2+0x15 3+0x10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-2"}', values: '_x1 2 4+0x5 6+1x3 9+0x4 10+0x10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-2"}', values: '_x1 3 5+0x5 7+1x3 10+0x4 11+0x10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-2"}', values: '_x1 4 6+0x5 8+1x3 11+0x4 12+0x10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-2"}', values: '_x1 6 8+0x5 10+1x3 13+0x4 14+0x10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-2"}', values: '_x1 8 10+0x5 12+1x3 15+0x4 16+0x10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-2"}', values: '_x1 8 10+0x5 12+1x3 15 15 16+0x2 17+0x10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.0001",node="master-1"}', values: '_x23 2 4+0x8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.0016",node="master-1"}', values: '_x23 2 4+0x8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.0032",node="master-1"}', values: '_x23 2 4 5+0x7 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.0064",node="master-1"}', values: '_x23 2 4 5+0x5 6 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.0128",node="master-1"}', values: '_x23 2 4 5+0x5 6 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.0256",node="master-1"}', values: '_x23 2+2x2 6+0x4 8 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="+Inf",node="master-1"}', values: '_x23 2+2x2 6+0x4 8 8 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.0001",node="master-2"}', values: '_x23 2 4+0x3 stale _x3 0+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.0128",node="master-2"}', values: '_x23 2 4+0x3 stale _x3 0+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.0256",node="master-2"}', values: '_x23 2 4+0x3 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.0512",node="master-2"}', values: '_x23 2 4+0x3 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="0.1024",node="master-2"}', values: '_x23 2+2x2 6 6 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="7a510578eb53665f",job="etcd",le="+Inf",node="master-2"}', values: '_x23 2+2x2 6 6 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-0"}', values: '_x1 2+0x17 stale _x5 0+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0064",node="master-0"}', values: '_x1 2+0x17 stale _x5 0+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-0"}', values: '_x1 2+0x17 stale _x5 0+0x11 1 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-0"}', values: '_x1 2+0x17 stale _x5 0+0x5 1+0x5 2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-0"}', values: '_x1 2+0x17 stale _x5 1+0x5 3+0x5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-0"}', values: '_x1 2+0x15 4 4 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-0"}', values: '_x1 2 4+1x5 11+2x3 17+0x4 19 19 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-0"}', values: '_x1 4 6+1x5 13+2x3 19+0x4 21 21 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-0"}', values: '_x1 4 6+1x5 13+2x3 19+0x4 21 21 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-0"}', values: '_x1 6 8+1x5 15+2x3 21+0x4 23 23 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-0"}', values: '_x1 8 10+1x5 17+2x3 23+0x4 25 25 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-0"}', values: '_x1 8 10+1x5 17+2x3 23+0x4 25 25 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-1"}', values: '2+0x32 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0064",node="master-1"}', values: '2+0x32 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-1"}', values: '2+0x19 3+0x5 4+0x5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-1"}', values: '2+0x13 3+0x5 5+0x5 7+0x5 9 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-1"}', values: '2+0x13 4+0x5 6+0x5 8+0x5 10 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-1"}', values: '2+0x7 4+0x5 6+0x5 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-1"}', values: '2 2 4+0x5 6+0x5 8+0x5 10+0x5 12+0x5 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-1"}', values: '3 3 5+0x5 7+0x5 9+0x5 11+0x5 13+0x5 15 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-1"}', values: '4 4 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-1"}', values: '6 6 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-1"}', values: '8 8 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-1"}', values: '8 8 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-0"}', values: '_x1 2+0x17 stale _x5 0+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0064",node="master-0"}', values: '_x1 2+0x17 stale _x5 0+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-0"}', values: '_x1 2+0x17 stale _x5 0+0x5 1+0x5 2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-0"}', values: '_x1 2+0x17 stale _x5 1+0x5 2+0x5 3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-0"}', values: '_x1 2+0x17 stale _x5 1+0x5 3+0x5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-0"}', values: '_x1 2+0x15 4 4 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.2048",node="master-0"}', values: '_x1 2 4+1x5 11+2x3 17+0x4 19 19 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-0"}', values: '_x1 4 6+1x5 13+2x3 19+0x4 21 21 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-0"}', values: '_x1 4 6+1x5 13+2x3 19+0x4 21 21 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-0"}', values: '_x1 6 8+1x5 15+2x3 21+0x4 23 23 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-0"}', values: '_x1 8 10+1x5 17+2x3 23+0x4 25 25 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-0"}', values: '_x1 8 10+1x5 17+2x3 23+0x4 25 25 stale _x5 2+0x5 4+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-2"}', values: '_x1 2+0x26 stale _x3 0+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-2"}', values: '_x1 2+0x26 stale _x3 0+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-2"}', values: '_x1 2+0x12 3+0x5 4+0x5 5 5 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-2"}', values: '_x1 2+0x12 4+0x5 6+0x5 8 8 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-2"}', values: '_x1 2+0x6 4+0x5 6+0x5 8+0x5 10 10 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.2048",node="master-2"}', values: '_x1 2 4+0x5 6+0x5 8+0x5 10+0x5 12 12 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-2"}', values: '_x1 4 6+0x5 8+0x5 10+0x5 12+0x5 14 14 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-2"}', values: '_x1 4 6+0x5 8+0x5 10+0x5 12+0x5 14 14 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-2"}', values: '_x1 6 8+0x5 10+0x5 12+0x5 14+0x5 16 16 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-2"}', values: '_x1 8 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-2"}', values: '_x1 8 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale _x3 2+0x5 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-0"}', values: '_x1 0+0x9 1+0x7 stale _x4 1+0x13 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-1"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-2"}', values: '_x1 1+0x26 stale _x2 1+0x6 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="4fe026207995a320"}', values: '_x1 1+0x17 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="7a510578eb53665f"}', values: '_x24 1+0x13 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-1",server_id="c35b71d297498dc2"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-2",server_id="b83f7752604dc923"}', values: '_x1 1+0x26 stale _x2 1+0x6 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-0"}', values: '_x1 1+0x9 2+0x7 stale _x4 1+0x8 2+0x4 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-1"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-2"}', values: '_x1 1+0x26 stale _x2 1 1 2+0x4 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-0"}', values: '_x1 0+0x10 1+0x6 stale _x4 0+0x13 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-0"}', values: '_x1 8589934592+0x17 stale _x4 8589934592+0x13 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-1"}', values: '8589934592+0x32 stale _x3 8589934592 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-2"}', values: '_x1 8589934592+0x26 stale _x2 8589934592+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="MemberList",job="etcd",node="master-0"}', values: '_x1 0 0 1+0x2 2+1x5 9+0x6 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Range",job="etcd",node="master-0"}', values: '_x1 1+4x4 23 26 30 33 38 45 51+0x6 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-0"}', values: '_x1 0+0x10 1+0x6 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-1"}', values: '0+0x11 1+0x20 stale _x3 0 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-2"}', values: '_x1 0+0x11 1+0x14 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="MemberList",job="etcd",node="master-0"}', values: '_x1 0 3 3+1x3 6+0x2 7+0x8 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="Range",job="etcd",node="master-0"}', values: '_x1 1 6+6x2 23 26 33+6x2 50+2x2 54+0x5 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="FailedPrecondition",grpc_method="MemberList",job="etcd",node="master-0"}', values: '_x1 0+0x17 stale _x4 8 13 15+0x11 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-0"}', values: '_x1 22+0x11 24 27 29+0x2 30 stale _x4 0 0 3 5 6 8 9 15 19+2x2 23 29 34 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-1"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-2"}', values: '_x1 1 3 4+0x2 5 7 7 8+0x2 9+0x6 11 15 18 22 23 26 28 29 29 stale _x2 1+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="HashKV",job="etcd",node="master-0"}', values: '_x1 0+0x13 1+0x3 stale _x4 0 0 1+0x5 2+0x4 3 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="HashKV",job="etcd",node="master-1"}', values: '0+0x13 1+0x11 2+0x5 3 stale _x3 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="HashKV",job="etcd",node="master-2"}', values: '_x1 0+0x13 1+0x10 2 2 stale _x2 0 1+0x4 2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberAdd",job="etcd",node="master-1"}', values: '0+0x21 1+0x10 stale _x3 0 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberAdd",job="etcd",node="master-2"}', values: '_x1 1+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-0"}', values: '_x1 208+8x2 233+8x2 258+8x3 291 303 331 361 390 416 441 468 stale _x4 0 0 24 53 78 99 112 128 164 190 217 227 245 269 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-1"}', values: '113 122 134 145+10x2 176 187+10x2 219 228 243 263 285 305 326 346 367 399 430 458 482 495 525 556 582 602 623 635 644 657 679 stale _x3 22 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-2"}', values: '_x1 118 128+9x2 154 164+9x2 190 200 208 218 238+21x3 321+21x3 404 420 428 444 465 487 507 stale _x2 5+21x2 67 76 84 102 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberPromote",job="etcd",node="master-1"}', values: '0+0x24 1+0x7 stale _x3 0 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberRemove",job="etcd",node="master-1"}', values: '0 0 1+0x30 stale _x3 0 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberRemove",job="etcd",node="master-2"}', values: '_x1 0+0x17 1+0x8 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Put",job="etcd",node="master-1"}', values: '0+0x11 1+0x20 stale _x3 0 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-0"}', values: '_x1 195+0x10 202+28x2 285+25x2 361 stale _x4 22 49 78 105 129 150 162 178 207 234 260 270 285 309 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-1"}', values: '188+11x3 230+10x3 269+10x3 315 342 370 397+25x2 473+25x2 547 564 576 602+28x2 685 711 729 740 759 788 stale _x3 25 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-2"}', values: '_x1 196 208 219+9x2 248 258 267+10x3 309+27x2 391+25x2 467 491+25x2 561 573 596 624 653 679 stale _x2 5 34 62 89 99 113 136 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-0"}', values: '_x1 1+0x17 stale _x4 0+0x11 1 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-1"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-2"}', values: '_x1 1+0x26 stale _x2 1+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-0"}', values: '_x1 207 220 230 241 250 262+10x3 303 313 327 354 383 411 437 462 489 stale _x4 25 52 83 110 135 156 169 185 216+27x2 280 297 322 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-1"}', values: '198 209 221 232+10x2 263+10x3 305 314 331 358 388 415 441 466 493 518 544 568 586 598+28x2 684 711 737 755 767 786 817 stale _x3 29 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-2"}', values: '_x1 206 219 230 240 249 261+10x3 302 312 325 352 380 409 435 460 487 511 537 562 583 595 619 647 678 704 stale _x2 9 39 68 95 106 120 145 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Alarm",job="etcd",node="master-0"}', values: '_x1 0 2 3+0x2 4 6 6 7+0x9 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="MemberList",job="etcd",node="master-0"}', values: '_x1 0 3+1x2 5 7+1x4 11+0x7 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Range",job="etcd",node="master-0"}', values: '_x1 0 2 3+0x2 4+0x2 5+0x9 stale _x4 0+0x8 1+0x4 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Watch",job="etcd",node="master-0"}', values: '_x1 0 1+0x16 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unknown",grpc_method="Alarm",job="etcd",node="master-0"}', values: '_x1 0+0x10 1+0x6 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-0"}', values: '_x1 3 5 6+0x2 7 9 9 10+0x5 11+0x2 12 stale _x4 0 0 1+0x2 2+0x2 5 5 6+0x2 7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-0"}', values: '_x1 9 11 12+0x2 13 15 15 16+0x3 17+2x2 21 21 22 stale _x4 0 0 2 3 3 4 4 7 11 11 12 12 14 15 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-0"}', values: '_x1 16 18 19+0x2 20 22 22 23+0x3 25 28 30+0x2 31 stale _x4 0 0 3 5 6 8 8+4x2 18 20 20 26 30 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-0"}', values: '_x1 21 23 24+0x2 25 27 27 28+0x3 30 33 35+0x2 36 stale _x4 0 0 3 5 6 8 9 14 18+2x2 22 28 33 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.1",node="master-0"}', values: '_x1 22 24 25+0x2 26 28 28 29+0x3 31 34 36+0x2 37 stale _x4 0 0 3 5 6 8 9 15 19+2x2 23 29 34 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.25",node="master-0"}', values: '_x1 22 24 25+0x2 26 28 28 29+0x3 31 34 36+0x2 37 stale _x4 0 0 3 5 6 8 9 15 19+2x2 23 29 34 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.5",node="master-0"}', values: '_x1 22 24 25+0x2 26 28 28 29+0x2 30 32 35 37+0x2 38 stale _x4 0 0 3 5 6 8 9 15 19+2x2 23 29 34 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-0"}', values: '_x1 22 24 25+0x2 26 28 28 29+0x2 30 32 35 37+0x2 38 stale _x4 0 0 3 5 6 8 9 15 19+2x2 23 29 34 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-1"}', values: '0+0x32 stale _x3 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-1"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-1"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-2"}', values: '_x1 0+1x2 2 2+1x2 4+0x3 5+0x7 6 6 8+0x5 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-2"}', values: '_x1 0 2 3+0x2 4 6 6 7+0x2 8+0x6 10+1x2 15+0x3 16 16 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-2"}', values: '_x1 0 2 3+0x2 4 6 6 7+0x2 8+0x6 10+2x2 18+1x4 22 stale _x2 1+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-2"}', values: '_x1 0 2 3+0x2 4 6 6 7+0x2 8+0x6 10 14 16 20 21 24 26 27 27 stale _x2 1+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.1",node="master-2"}', values: '_x1 1 3 4+0x2 5 7 7 8+0x2 9+0x6 11 15 18 22 23 26 28 29 29 stale _x2 1+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-2"}', values: '_x1 1 3 4+0x2 5 7 7 8+0x2 9+0x6 11 15 18 22 23 26 28 29 29 stale _x2 1+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.005",node="master-0"}', values: '_x1 0+0x13 1+0x3 stale _x4 0 0 1+0x5 2+0x4 3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="+Inf",node="master-0"}', values: '_x1 0+0x13 1+0x3 stale _x4 0 0 1+0x5 2+0x4 3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.005",node="master-1"}', values: '0+0x13 1+0x11 2+0x5 3 stale _x3 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="+Inf",node="master-1"}', values: '0+0x13 1+0x11 2+0x5 3 stale _x3 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.005",node="master-2"}', values: '_x1 0+0x13 1+0x10 2 2 stale _x2 0 1+0x4 2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="+Inf",node="master-2"}', values: '_x1 0+0x13 1+0x10 2 2 stale _x2 0 1+0x4 2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberAdd",job="etcd",le="0.005",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberAdd",job="etcd",le="0.01",node="master-1"}', values: '0+0x21 1+0x10 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberAdd",job="etcd",le="+Inf",node="master-1"}', values: '0+0x21 1+0x10 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberAdd",job="etcd",le="0.005",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberAdd",job="etcd",le="0.01",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberAdd",job="etcd",le="0.025",node="master-2"}', values: '_x1 1+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberAdd",job="etcd",le="+Inf",node="master-2"}', values: '_x1 1+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-0"}', values: '_x1 159 170 179 189 197+10x2 226+9x3 264 290 319 347 373 396 422 stale _x4 8 13 39 64 85 103 114 128 163 187 213 222 234 254 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-0"}', values: '_x1 180 191 200 210 218+10x2 247+9x3 285 312 342 371 397 421 448 stale _x4 8 13 39 67 91 111 124 140 176 202 229 239 255 277 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-0"}', values: '_x1 202 213 222 232 240+10x2 269+9x3 307 335 365 394 420 445 472 stale _x4 8 13 39 68 93 114 127 143 179 205 232 242 260 284 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-0"}', values: '_x1 207 218 227 237 245+10x2 274+9x3 312 340 370 399 425 450 477 stale _x4 8 13 39 68 93 114 127 143 179 205 232 242 260 284 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-0"}', values: '_x1 208 219 228 238 246+10x2 275+9x3 313 341 371 400 426 451 478 stale _x4 8 13 39 68 93 114 127 143 179 205 232 242 260 284 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.25",node="master-0"}', values: '_x1 208 219 228 238 246+10x2 275+9x3 313 341 371 400 426 451 478 stale _x4 8 13 39 68 93 114 127 143 179 205 232 242 260 284 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.5",node="master-0"}', values: '_x1 208 219 228 238 246+10x2 275+9x3 314 342 372 401 427 452 479 stale _x4 8 13 39 68 93 114 127 143 179 205 232 242 260 284 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="1",node="master-0"}', values: '_x1 208 219 228 238 246+10x2 275+9x3 314 342 372 401 427 452 479 stale _x4 8 13 39 68 93 114 127 143 179 205 232 242 260 284 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="2.5",node="master-0"}', values: '_x1 208 221 231 242 251 263 274+10x2 305 315 328 356 386 415 441 466 493 stale _x4 8 13 39 68 93 114 127 143 179 205 232 242 260 284 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="5",node="master-0"}', values: '_x1 208 222 232 243 252 264 275+10x2 306 316 330 358 388 417 443 468 495 stale _x4 8 13 39 68 93 114 127 143 179 205 232 242 260 284 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-0"}', values: '_x1 208 222 232 243 252 264 275+10x2 306 316 330 358 388 417 443 468 495 stale _x4 8 13 39 68 93 114 127 143 179 205 232 242 260 284 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-1"}', values: '104 113 125 136+10x3 175+10x2 207 216 231 251 273 293 314 334 355 384 410 437 457 470 496 525 551 571 592 604 613 626 648 stale _x3 19 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-1"}', values: '107 116 128 139+10x2 170+10x3 212 221 236 256 278 298 319 339 360 391+28x2 470 483 512 543 569 589 610 622 631 644 666 stale _x3 20 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-1"}', values: '111 120 132 143+10x2 174 185+10x2 217 226 241 261 283 303 324 344 365 397 427 455 479 492 522 553 579 599 620 632 641 654 676 stale _x3 20 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-1"}', values: '113 122 134 145+10x2 176 187+10x2 219 228 243 263 285 305 326 346 367 399 430 458 482 495 525 556 582 602 623 635 644 657 679 stale _x3 23 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-1"}', values: '113 122 134 145+10x2 176 187+10x2 219 228 243 263 285 305 326 346 367 399 430 458 482 495 525 556 582 602 623 635 644 657 679 stale _x3 23 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-2"}', values: '_x1 111 121+9x2 147 156 164 173 181 191 199 209 229+21x3 312 333+20x3 409 417 433 454 476 496 stale _x2 3 24 44 63 72 80 97 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-2"}', values: '_x1 111 121+9x2 147 157+9x2 183 193 201 211 231+21x3 314+21x2 376 396 412 420 436 457 479 499 stale _x2 4 25+20x2 74 82 100 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-2"}', values: '_x1 115 125+9x2 151 161+9x2 187 197 205 215 235+21x3 318+21x3 401 417 425 441 462 484 504 stale _x2 4+21x2 66 75 83 101 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-2"}', values: '_x1 118 128+9x2 154 164+9x2 190 200 208 218 238+21x3 321+21x3 404 420 428 444 465 487 507 stale _x2 5+21x2 67 76 84 102 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-2"}', values: '_x1 118 128+9x2 154 164+9x2 190 200 208 218 238+21x3 321+21x3 404 420 428 444 465 487 507 stale _x2 5+21x2 67 76 84 102 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberPromote",job="etcd",le="0.005",node="master-1"}', values: '0+0x24 1+0x7 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberPromote",job="etcd",le="+Inf",node="master-1"}', values: '0+0x24 1+0x7 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberRemove",job="etcd",le="0.005",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberRemove",job="etcd",le="0.01",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberRemove",job="etcd",le="0.025",node="master-1"}', values: '0 0 1+0x30 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberRemove",job="etcd",le="+Inf",node="master-1"}', values: '0 0 1+0x30 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberRemove",job="etcd",le="0.005",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberRemove",job="etcd",le="0.01",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberRemove",job="etcd",le="0.025",node="master-2"}', values: '_x1 0+0x17 1+0x8 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberRemove",job="etcd",le="+Inf",node="master-2"}', values: '_x1 0+0x17 1+0x8 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.005",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.01",node="master-1"}', values: '0+0x11 1+0x20 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="+Inf",node="master-1"}', values: '0+0x11 1+0x20 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-0"}', values: '_x1 54 56 57+0x2 58+0x2 59+0x2 62 75 93 115 133 147 166 stale _x4 22 49 66 77 80 89 93 96 112 124 140 150 155 161 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-0"}', values: '_x1 116 118 119+0x2 120+0x2 121+0x2 124+25x2 200 225 248 273 stale _x4 22 49 75 90+13x2 126 137 162 182 205 215 224 239 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-0"}', values: '_x1 174 176 177+0x2 178+0x2 179+0x2 183+28x2 266+25x2 342 stale _x4 22 49 78 103+20x2 154 168 197 225 251 261 276 300 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-0"}', values: '_x1 191 193 194+0x2 195+0x2 196+0x2 200+28x2 283+25x2 359 stale _x4 22 49 78 105 129 150 162 177 206 234 260 270 285 309 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-0"}', values: '_x1 195 197 198+0x2 199+0x2 200+0x2 204+28x2 287+25x2 363 stale _x4 22 49 78 105 129 150 162 178 207 235 261 271 286 310 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-0"}', values: '_x1 195 197 198+0x2 199+0x2 200+0x2 204+28x2 287+25x2 363 stale _x4 22 49 78 105 129 150 162 178 207 235 261 271 286 310 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-0"}', values: '_x1 195 198 200 200+1x2 202 203 207 210 212 218+28x2 301+25x2 377 stale _x4 22 49 78 105 129 150 162 178 207 235 261 271 286 310 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="1",node="master-0"}', values: '_x1 197+10x2 225 233+9x2 259+9x2 285 297+28x2 380+25x2 456 stale _x4 22 49 78 105 129 150 162 178 207 235 261 271 286 310 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="2.5",node="master-0"}', values: '_x1 197+11x2 229 238+10x5 297 312+28x2 395+25x2 471 stale _x4 22 49 78 105 129 150 162 178 207 235 261 271 286 310 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-0"}', values: '_x1 197+11x2 229 238+10x5 297 312+28x2 395+25x2 471 stale _x4 22 49 78 105 129 150 162 178 207 235 261 271 286 310 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-1"}', values: '106 114+10x2 143 151 160+8x2 182+7x2 211 234 258 283 305 328 353 371 383 394 409 418 430 448 471 484 496 506 513 524 550 stale _x3 4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-1"}', values: '153+11x3 195 204+10x2 233 242+10x2 278 303 331 357+24x2 431 453 469 487 503 514 534 563 590 609 632 650 660 677 704 stale _x3 13 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-1"}', values: '183+11x3 225+10x3 264+10x3 310 337 365 392+25x2 468+24x2 538 555 567 592 621 649+26x2 719 730 748 777 stale _x3 20 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-1"}', values: '188+11x3 230+10x3 269+10x3 315 342 370 397+25x2 473+25x2 547 564 576 602 631 659+26x2 729 740 759 788 stale _x3 25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-1"}', values: '188+11x3 230+10x3 269+10x3 315 342 370 397+25x2 473+25x2 547 564 576 602 631 659+26x2 729 740 759 788 stale _x3 25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-2"}', values: '_x1 69 75 83+6x2 103 108+4x2 118 121 128+16x2 179 197 214 232 242 246+8x2 271 273 281 295 304 stale _x2 2 15 30 44 51+6x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-2"}', values: '_x1 121 132 142 151 159 169 176 182 191 194 203 215 240 262 288 313 335 360 381 394 408 426 435 442 457 483 500 stale _x2 2 25 50 70 80+8x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-2"}', values: '_x1 175 187 198+9x2 227 237 246+10x3 288 315 341 368+25x2 444 468 490 513 533 545 563 588 617 642 stale _x2 5 34 62 89 99 111 133 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-2"}', values: '_x1 189 201 212+9x2 241 251 260+10x3 302+27x2 384+25x2 460 484+25x2 554 566 588 616 645 671 stale _x2 5 34 62 89 99 113 136 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-2"}', values: '_x1 196 208 219+9x2 248 258 267+10x3 309+27x2 391+25x2 467 491+25x2 561 573 596 624 653 679 stale _x2 5 34 62 89 99 113 136 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-2"}', values: '_x1 196 208 219+9x2 248 258 267+10x3 309+27x2 391+25x2 467 491+25x2 561 573 596 624 653 679 stale _x2 5 34 62 89 99 113 136 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-0"}', values: '_x1 0+0x17 stale _x4 0+0x11 1 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.1",node="master-0"}', values: '_x1 0+0x17 stale _x4 0+0x11 1 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.25",node="master-0"}', values: '_x1 1+0x17 stale _x4 0+0x11 1 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-0"}', values: '_x1 1+0x17 stale _x4 0+0x11 1 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.01",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.025",node="master-1"}', values: '0+0x32 stale _x3 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.05",node="master-1"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-1"}', values: '1+0x32 stale _x3 1 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.01",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.025",node="master-2"}', values: '_x1 0+0x26 stale _x2 1+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.05",node="master-2"}', values: '_x1 1+0x26 stale _x2 1+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-2"}', values: '_x1 1+0x26 stale _x2 1+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-0"}', values: '_x1 203 216 226 237 245 257+10x3 298 308 322 349 378 406 432 457 483 stale _x4 25 51 82 109 134 154 167 182 213+27x2 277 294 319 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-0"}', values: '_x1 207 220 230 241 250 262+10x3 303 313 327 354 383 411 437 462 489 stale _x4 25 52 83 110 135 156 169 185 216+27x2 280 297 322 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-0"}', values: '_x1 207 220 230 241 250 262+10x3 303 313 327 354 383 411 437 462 489 stale _x4 25 52 83 110 135 156 169 185 216+27x2 280 297 322 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-1"}', values: '197 208 220 231+10x2 262 271+10x2 303 312 329 356 386 413 439 464 491 516 542 566 584 596+28x2 682 709 735 753 765 784 815 stale _x3 29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-1"}', values: '198 209 221 232+10x2 263+10x3 305 314 331 358 388 415 441 466 493 518 544 568 586 598+28x2 684 711 737 755 767 786 817 stale _x3 29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-1"}', values: '198 209 221 232+10x2 263+10x3 305 314 331 358 388 415 441 466 493 518 544 568 586 598+28x2 684 711 737 755 767 786 817 stale _x3 29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-2"}', values: '_x1 203 216 227 237 246 258+10x3 299 309 322 349 377 406 432 457 484 508 534 559 580 592 616 643 674 700 stale _x2 9 39 68 95 106 120 145 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-2"}', values: '_x1 206 219 230 240 249 261+10x3 302 312 325 352 380 409 435 460 487 511 537 562 583 595 619 646 677 703 stale _x2 9 39 68 95 106 120 145 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-2"}', values: '_x1 206 219 230 240 249 261+10x3 302 312 325 352 380 409 435 460 487 511 537 562 583 595 619 647 678 704 stale _x2 9 39 68 95 106 120 145 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-2"}', values: '_x1 206 219 230 240 249 261+10x3 302 312 325 352 380 409 435 460 487 511 537 562 583 595 619 647 678 704 stale _x2 9 39 68 95 106 120 145 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-0"}', values: '_x1 0+0x17 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.25",node="master-0"}', values: '_x1 0+0x17 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.5",node="master-0"}', values: '_x1 0+0x10 1+0x6 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-0"}', values: '_x1 0+0x10 1+0x6 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-0"}', values: '_x1 0 1+0x9 2+0x6 stale _x4 0+0x13 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-1"}', values: '0+0x11 1+0x20 stale _x3 0 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-2"}', values: '_x1 0+0x11 1+0x14 stale _x2 0+0x6 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-0"}', values: '_x1 0+0x17 stale _x4 0+0x11 4312 4427 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x32 stale _x3 4432 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-2"}', values: '_x1 0+0x26 stale _x2 3714+115x6 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-0"}', values: '_x1 0+0x17 stale _x4 0+0x13 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x32 stale _x3 0 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-2"}', values: '_x1 0+0x26 stale _x2 0+0x6 stale'}
+  - {series: 'openshift_etcd_operator_action{action="AddLearner",job="metrics",reason="AddingLearner"}', values: '_x19 1 1 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="EtcdReadyWithoutMember"}', values: '_x18 1 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MachineNotDeleting"}', values: '_x2 1+0x9 stale _x17 1 stale _x3 1 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MembershipAsExpected"}', values: '_x12 1+0x5 stale _x6 1+0x4 stale 1+0x3 stale 1 1 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="WaitingForGuard"}', values: '_x23 1 1 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="WaitingForLearnerToStart"}', values: '_x21 1 1 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="WaitingToConfirmOrphan"}', values: '1 1 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-client",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-metric-client",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="served"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="served"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="served"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="served"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="served"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="served"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="served"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="served"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="served"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="stored"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="false",job="metrics"}', values: '0.1+0x37 stale'}
+  - {series: 'openshift_etcd_operator_last_pass_timestamp_seconds{job="metrics"}', values: '-6 119 238+115x2 598+115x2 958+115x3 1438 1559 1679+115x2 2039 2158 2278 2397 2519 2635 2758+120x2 3119 3238 3358 3473 3598 3718 3837 3958 4073 4198 4319 4439 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="voter"}', values: '1 stale _x10 1+0x5 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="7a510578eb53665f",job="metrics",member="master-0",role="leader"}', values: '_x33 1+0x4 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="7a510578eb53665f",job="metrics",member="master-0",role="learner"}', values: '_x23 1 1 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="7a510578eb53665f",job="metrics",member="master-0",role="voter"}', values: '_x25 1+0x7 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="b83f7752604dc923",job="metrics",member="master-2",role="voter"}', values: '1+0x29 stale 1+0x6 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="leader"}', values: '1+0x32 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="voter"}', values: '_x33 1 1 stale 1 1 stale'}
+  - {series: 'openshift_etcd_operator_member{health="unhealthy",id="4fe026207995a320",job="metrics",member="master-0",role="voter"}', values: '_x1 1+0x10 stale'}
+  - {series: 'openshift_etcd_operator_member{health="unhealthy",id="b83f7752604dc923",job="metrics",member="master-2",role="voter"}', values: '_x30 1 stale'}
+  - {series: 'openshift_etcd_operator_member{health="unhealthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="voter"}', values: '_x35 1 stale'}
+  - {series: 'openshift_etcd_operator_member{health="unknown",id="31c8fdbea74d3699",job="metrics",role="unstarted"}', values: '1 1 stale'}
+  - {series: 'openshift_etcd_operator_member{health="unknown",id="7a510578eb53665f",job="metrics",role="unstarted"}', values: '_x21 1 1 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="leader"}', values: '1+0x37 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="learner"}', values: '0+0x22 1 1 0+0x12 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="unstarted"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="voter"}', values: '2 1+0x10 2+0x5 1+0x6 2+0x4 1 2+0x3 1 2 2 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="leader"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="learner"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="unstarted"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="voter"}', values: '0 1+0x10 0+0x17 1 0+0x3 1 0 0 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="leader"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="learner"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="unstarted"}', values: '1 1 0+0x18 1 1 0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="voter"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="current"}', values: '1+0x23 2+0x13 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="target"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="current"}', values: '1+0x37 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="target"}', values: '0+0x31 2+0x5 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="current"}', values: '1+0x30 2+0x6 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="target"}', values: '0+0x25 2+0x4 0+0x6 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",state="latest"}', values: '1+0x13 2+0x23 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="defragmentation"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="maintenance"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="replacement"}', values: '1 1 0+0x18 1+0x3 0+0x12 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="rollout"}', values: '0+0x13 1+0x23 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="guard",action="Drain",job="metrics",rule="R7.2"}', values: '_x1 2+0x10 stale _x5 3 2+0x3 3 3 stale _x4 3 stale _x3 3 1 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="guard",action="Drain",job="metrics",rule="R8.2"}', values: '_x25 1+0x5 stale 1+0x5 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="membership",action="AddLearner",job="metrics",rule="R5.1"}', values: '_x18 1 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="membership",action="PromoteLearner",job="metrics",rule="R5.2"}', values: '1 1 stale _x18 1+0x3 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="membership",action="RemoveMember",job="metrics",rule="R6.1"}', values: '_x1 1+0x10 stale _x17 1 stale _x3 1 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="membership",action="RemoveMember",job="metrics",rule="R6.5"}', values: '1 1 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="revision",action="Create",job="metrics",rule="R8.1"}', values: '_x1 1+0x10 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="revision",action="Install",job="metrics",rule="R8.2"}', values: '_x18 2+0x6 stale 1+0x4 stale'}
+  - {series: 'openshift_etcd_operator_replacements_total{job="metrics"}', values: '0+0x37 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="metrics-signer-ca"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="signer-ca"}', values: '1824.9988997+0x11 stale 1824.9981503+0x24 stale'}
+  - {series: 'openshift_etcd_operator_voters_differ{deviation="the data of master-0",job="metrics"}', values: '_x14 1+0x3 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="others"}', values: '_x36 49 49 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="others"}', values: '_x37 49 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="others"}', values: '_x31 49+0x6 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-0"}', values: '_x1 -2376+0x17 stale _x4 2640+0x13 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-1"}', values: '-2376+0x32 stale _x3 4200 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-2"}', values: '_x1 -2376+0x26 stale _x2 3552+0x6 stale'}
+  - {series: 'process_start_time_seconds{job="metrics"}', values: '-888+0x11 1368+0x25 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-0"}', values: '_x1 2116+0x10 2141+0x6 0+0x4 2049 2089 2091+0x6 2092+0x2 2094 2094 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-1"}', values: '2118 2118 2119+0x7 2121 2121 2144+0x9 2146 2165 2183 2184+0x4 2186+0x2 0+0x3 2061 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-2"}', values: '_x1 2116 2117+0x8 2118 2118 2141+0x5 2142+0x2 2143 2162 2165 2165 2166 2166 0+0x2 2060 2099 2102+0x2 2103 2103 stale'}
+  - {series: 'scrape_samples_scraped{job="metrics"}', values: '1863 1866 1863+0x9 1665 1800 1801+0x3 1802 1860 1860 1862+0x3 1860 1861+0x3 1863 1860 1861+0x2 1863-1x2 stale'}
+  - {series: 'up{job="etcd",node="master-0"}', values: '_x1 1+0x17 0+0x4 1+0x13 stale'}
+  - {series: 'up{job="etcd",node="master-1"}', values: '1+0x32 0+0x3 1 stale'}
+  - {series: 'up{job="etcd",node="master-2"}', values: '_x1 1+0x26 0+0x2 1+0x6 stale'}
+  - {series: 'up{job="metrics"}', values: '1+0x37 stale'}
+  promql_expr_test:
+  - expr: group by (alertname, node) (last_over_time(ALERTS{alertstate="firing",alertname!="etcdMemberCommunicationSlow"}[1d]))
+    eval_time: 1h14m0s
+    exp_samples:
+    - {labels: '{alertname="etcdDataDiffer"}', value: 1}
+    - {labels: '{alertname="etcdMemberListsDiffer"}', value: 1}
+    - {labels: '{alertname="etcdNoLeader",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdGRPCReadRequestsSlow",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdHighNumberOfFailedGRPCRequests",node="master-0"}', value: 1}

@@ -1,0 +1,423 @@
+# hack/record-alerts.sh has recorded this in scenario neglect. People write the interval, and the expected samples at the end.
+rule_files: [../rules.yaml]
+evaluation_interval: 2h24m0s
+tests:
+- interval: 2h24m0s
+  input_series:
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '164 177 186 196 204 209 220 227 233 243 251 258 263 269 277 284+8x2 309+7x2 333 342 354 363 374 387 398 408 416+14x2 454 465 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '184 197+11x2 229 234 245 254 261+10x2 288 296 303 315 322 331 341+9x2 370 384 397 409 418 436+13x2 472 481+14x2 519 532 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '203 218 231+11x2 258 270 279 286 298 309 317 326 333 345 352 361 372+10x2 404 419 432 444 455 473+13x2 510 520+14x2 558 571 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-0"}', values: '219 234 248 260 271 276 288 298 305 318 329 338 349 356 368 376+13x2 417 429 443 459 474+13x2 520 534 547+11x2 583 597 607 620 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-0"}', values: '238+16x2 283 295 302 315 326 333 347 359 369 381 390 403 415 429 442 458 470+16x2 519 533 546 566 580 593+11x2 629 643 653 666 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-0"}', values: '248 265+16x2 310 322 336 348 357 371+12x3 416 429 441+14x2 485 497 513+17x2 561 575 597 611 624+11x2 660 674 684 697 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-0"}', values: '251 271 287 304 317 329 343 355 366 381 394 408 420 430 444 456+15x2 502 514 530+17x2 578 592 614 628 641+11x2 677 691 701 714 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.128",node="master-0"}', values: '252 272 288 306 319 331 345 357 368 383 396 411 423 433 447 459+15x2 505 517 533+17x2 582 596 618 632 645+11x2 681 695 705 718 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.256",node="master-0"}', values: '252 272 288 306 319 331 345 357 368 383 396 411 423 433 447 459+15x2 505 517 533+17x2 582 596 619 633 646+11x2 682 696 706 719 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '252 272 288 306 319 331 345 357 368 383 396 411 423 433 447 459+15x2 505 517 533+17x2 582 596 619 633 646+11x2 682 696 706 719 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '_x1 164 177 187 196 204 210 218+5x2 236+6x2 253 259+8x2 282+9x2 306 320 328 341 353 358 377 390 398+11x2 433 445 454 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '_x1 185 199 210 220 229 235 244 249 255 263 270+6x2 290 298 310 318 327 338 345 360 368 382 394 402 422 435 444+11x2 480 493 504 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-1"}', values: '_x1 199+14x2 238 247 255 265 270 277 285 292 300 306 314 323 335 343 354 368 375 390 399 413 426 434 455 469 479 490 502 516 529 541 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '_x1 217 231 248 262+10x3 298 309+10x2 338 344 352 361 375 384 397 411 422 438 449+15x2 487 508 522 532+12x2 570 583 595 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-1"}', values: '_x1 240 255 274 288 300 313 323 331 345 355 369 379 386 396 410 425 436 449 463 474 491 503+16x2 544 565 579 589+12x2 627 640 652 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-1"}', values: '_x1 251 268 287 302 315 329 339 348 363 375 392 403 411 422 437 453 464 477 493 504 522 536 552 569 582 603 617 627+12x2 665 678 690 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-1"}', values: '_x1 254 271 291 307 322 336 346 357 372 384 401 412 422 434 449 465 476 489 505 517 535 550 566 583 596 619 633 643 655 668 682 695 707 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.128",node="master-1"}', values: '_x1 255 272 292 308 323 337 347 358 373 387 404 416 427 439 454 470 482 495 511 523 541 556 572 589 602 625 639 649 661 674 688 701 713 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '_x1 255 272 292 308 323 337 347 358 373 387 404 416 427 439 454 470 482 495 511 523 541 556 572 589 602 625 639 649 661 674 688 701 713 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '160 175 182 199 206 212 220 227 230 235 241 249 254 260 272 282 289+10x2 314+9x2 340 351 354+12x2 395 406 416+14x3 470 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-2"}', values: '181 196 204 221 228 234 244 251 254+7x2 276+6x2 300 310 318+11x2 345 356 366+12x2 394 408 420 437+11x2 473 487 502 514 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-2"}', values: '194 210 220 237 245 252 262 270 273 281 288 297+7x2 324 334 342 353 367 373 386 398+13x2 430 445 457 474+11x2 510 524 539 551 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-2"}', values: '212 228 240 258 268 275 285 293 297 305 314 326 333 342 358 370 378 390 405 412 427 439 452 466 472 490 502 519+11x2 555 569 585 597 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-2"}', values: '228 244 258 277 289 298+10x2 327 336 346 360 371 381 398 411 420 434 451 460 475 488+16x2 529 547 559 576+11x2 612 626 642 654 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-2"}', values: '242 261 277 297 310 321 334 345 357 368 381 397+11x2 436 449 460 474 491 502+16x2 551 567 579 598 610 627 638 650+14x2 694 706 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-2"}', values: '247 267 283 303 317+13x2 355+12x2 393 409 421 432 449+13x2 489 506 517+16x2 566 582 594 613 626 643 654 666+14x2 710 722 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.128",node="master-2"}', values: '248 268 284 304 319+13x2 357+12x2 395 411 423 434 451+13x2 491 508 519+16x2 568 584 596 615 629 646 657 669+14x2 713 725 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.256",node="master-2"}', values: '249 269 285 305 320+13x2 358+12x2 396 412 424 435 452+13x2 492 509 520+16x2 569 585 597 616 630 647 658 670+14x2 714 726 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '249 269 285 305 320+13x2 358+12x2 396 412 424 435 452+13x2 492 509 520+16x2 569 585 597 616 630 647 658 670+14x2 714 726 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '0+0x33 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '0+0x33 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '0+0x7 1+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '0+0x7 1+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '_x1 0+0x32 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '_x1 0+0x32 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.016",node="master-1"}', values: '_x1 0+0x7 1+0x24 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '_x1 0+0x7 1+0x24 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '0+0x33 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.004",node="master-2"}', values: '0+0x33 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.008",node="master-2"}', values: '0+0x7 1+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '0+0x7 1+0x25 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-0"}', values: '50827264 54857728 55861248 59891712 62902272 64917504 66928640 69943296 71946240 76967936 77971456 80990208 85012480 87019520 88027136 90054656 94076928 96088064 101113856 105127936 107139072 114163712 116170752 120176640 124190720 126197760+0x8 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-1"}', values: '_x1 52973568 53981184 55996416 60026880 62038016 64045056+2011136x2 72085504 75100160+2011136x2 80130048 84152320 86183936 88195072 91209728 94228480 97239040 103268352 105275392 112291840 114298880 120311808 123326464+0x8 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-2"}', values: '55857152 57872384 60895232 63922176 67936256 69947392 72962048 74973184 77983744 79994880 83009536 85020672 88039424 89047040 93073408 93073408 96083968 98095104 103120896 106131456 110145536 116170752 120188928 122200064 126210048 130224128+0x8 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-0"}', values: '44662784 47706112 49750016 53805056 57864192 57868288 59895808 62947328 63963136 70008832 69005312 73052160 73060352 76103680 80171008 81158144 83222528 87240704 92286976 94277632 98324480 99360768 104398848 109445120 112459776 94584832 1400832 1392640 1449984 1437696 1495040 1527808 1540096 1544192 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-1"}', values: '_x1 48680960 47693824 49774592 54816768 56893440 57901056 59949056 62935040 66002944 67997696 69050368 73093120 74117120 77111296 79155200 80211968 82243584 88285184 90279936 97349632+2011136x2 104443904 110436352 113463296 1318912 1359872 1380352 1437696 1470464 1486848 1499136 1544192 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-2"}', values: '46665728 46657536 50720768 51789824 56832000 57847808 58884096 61919232 63938560 66994176 67997696 72065024 73052160 75096064 77135872 81154048 83202048 86216704 90267648 93286400 97304576 101347328 103374848 107405312 111427584 114491392 1359872 1409024 1429504 1400832 1478656 1466368 1536000 1536000 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '1+0x33 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '1+0x33 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '1+0x33 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="4fe026207995a320",job="etcd",node="master-2"}', values: '1+0x33 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="b83f7752604dc923",job="etcd",node="master-2"}', values: '1+0x33 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="c35b71d297498dc2",job="etcd",node="master-2"}', values: '1+0x33 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="4fe026207995a320",job="etcd",node="master-1"}', values: '_x1 1+0x32 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="b83f7752604dc923",job="etcd",node="master-1"}', values: '_x1 1+0x32 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="c35b71d297498dc2",job="etcd",node="master-1"}', values: '_x1 1+0x32 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-1"}', values: '_x1 4+0x32 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-1"}', values: '_x1 4+0x32 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-1"}', values: '_x1 4+0x30 5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-1"}', values: '_x1 4+0x24 5+0x5 6 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-1"}', values: '_x1 4+0x18 5+0x5 7+0x5 9 9 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-1"}', values: '_x1 4+0x12 5+0x5 7+0x5 9+0x5 11 11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-1"}', values: '_x1 4+0x12 6+0x5 8+0x5 10+0x5 12 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-1"}', values: '_x1 4+0x6 6+0x5 8+0x5 10+0x5 12+0x5 14 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-1"}', values: '_x1 4 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-1"}', values: '_x1 6 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-1"}', values: '_x1 8 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-2"}', values: '4+0x33 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-2"}', values: '4+0x33 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-2"}', values: '4+0x30 5+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-2"}', values: '4+0x24 5+0x5 7+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-2"}', values: '4+0x18 6+0x5 8+0x5 10+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-2"}', values: '4+0x12 5+0x5 7+0x5 9+0x5 11+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-2"}', values: '4+0x12 6+0x5 8+0x5 10+0x5 12+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-2"}', values: '4+0x6 6+0x5 8+0x5 10+0x5 12+0x5 14+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-2"}', values: '4 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-2"}', values: '6 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-2"}', values: '8 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-0"}', values: '4+0x33 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-0"}', values: '4+0x33 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-0"}', values: '4+0x30 5+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-0"}', values: '4+0x24 5+0x5 7+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-0"}', values: '4+0x18 5+0x5 7+0x5 9+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-0"}', values: '4+0x12 5+0x5 7+0x5 9+0x5 11+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-0"}', values: '4+0x12 6+0x5 8+0x5 10+0x5 12+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-0"}', values: '4+0x6 6+0x5 8+0x5 10+0x5 12+0x5 14+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-0"}', values: '4 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-0"}', values: '6 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-0"}', values: '8 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-1"}', values: '_x1 4+0x32 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-1"}', values: '_x1 4+0x32 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-1"}', values: '_x1 4+0x30 5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-1"}', values: '_x1 4+0x24 5+0x5 7 7 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-1"}', values: '_x1 4+0x18 5+0x5 7+0x5 9 9 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-1"}', values: '_x1 4+0x12 5+0x5 7+0x5 9+0x5 11 11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.4096",node="master-1"}', values: '_x1 4+0x12 6+0x5 8+0x5 10+0x5 12 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.8192",node="master-1"}', values: '_x1 4+0x6 6+0x5 8+0x5 10+0x5 12+0x5 14 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-1"}', values: '_x1 4 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16 16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-1"}', values: '_x1 6 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18 18 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-1"}', values: '_x1 8 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20 20 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-0"}', values: '4+0x33 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-0"}', values: '4+0x33 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-0"}', values: '4+0x30 5+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-0"}', values: '4+0x24 5+0x5 7+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-0"}', values: '4+0x18 5+0x5 7+0x5 9+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.2048",node="master-0"}', values: '4+0x12 5+0x5 7+0x5 9+0x5 11+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-0"}', values: '4+0x12 6+0x5 8+0x5 10+0x5 12+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-0"}', values: '4+0x6 6+0x5 8+0x5 10+0x5 12+0x5 14+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-0"}', values: '4 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-0"}', values: '6 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-0"}', values: '8 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-2"}', values: '4+0x33 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-2"}', values: '4+0x33 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-2"}', values: '4+0x30 5+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-2"}', values: '4+0x24 5+0x5 7+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-2"}', values: '4+0x18 6+0x5 8+0x5 10+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.2048",node="master-2"}', values: '4+0x12 5+0x5 7+0x5 9+0x5 11+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-2"}', values: '4+0x12 6+0x5 8+0x5 10+0x5 12+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-2"}', values: '4+0x6 6+0x5 8+0x5 10+0x5 12+0x5 14+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-2"}', values: '4 6+0x5 8+0x5 10+0x5 12+0x5 14+0x5 16+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-2"}', values: '6 8+0x5 10+0x5 12+0x5 14+0x5 16+0x5 18+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-2"}', values: '8 10+0x5 12+0x5 14+0x5 16+0x5 18+0x5 20+0x2 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-0"}', values: '1+0x33 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-1"}', values: '_x1 1+0x32 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-2"}', values: '1+0x33 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="4fe026207995a320"}', values: '1+0x33 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-1",server_id="c35b71d297498dc2"}', values: '_x1 1+0x32 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-2",server_id="b83f7752604dc923"}', values: '1+0x33 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-0"}', values: '1+0x33 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-1"}', values: '_x1 1+0x32 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-2"}', values: '1+0x33 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-0"}', values: '0+0x33 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-1"}', values: '_x1 0+0x32 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-2"}', values: '0+0x33 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-0"}', values: '268435456+0x33 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-1"}', values: '_x1 268435456+0x32 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-2"}', values: '268435456+0x33 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Range",job="etcd",node="master-2"}', values: '0 1+0x32 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-2"}', values: '1+0x33 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="Range",job="etcd",node="master-2"}', values: '0+0x9 1+0x23 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-0"}', values: '12 15 17+0x8 20+0x2 23+0x8 26+0x2 29+0x7 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-1"}', values: '_x1 1+0x13 2+0x11 3+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-2"}', values: '1+0x13 2+0x11 3+0x7 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Compact",job="etcd",node="master-1"}', values: '_x1 0+0x24 1+0x7 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="DeleteRange",job="etcd",node="master-1"}', values: '_x1 0+0x24 1+0x7 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="LeaseGrant",job="etcd",node="master-1"}', values: '_x1 8 8 10 10 12 12 14 14 16 16 18 18 20 20 22 22 24 24 26 26 28 28 30 30 32 32 34 34 36 36 38 38 40 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="LeaseGrant",job="etcd",node="master-2"}', values: '1+0x2 2+0x12 3+0x11 4+0x5 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-0"}', values: '298 316+24x4 435 457 480+24x2 553 575 599 626 649+24x2 724 749 775 800+26x3 902 930 955 981 1006 1032 1057 1083 1108 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-1"}', values: '_x1 241 257 274 295 312 333 351 367+19x5 482 503 522 540 561 581 602 622 643 663 685 705 726 748 769 789 810 830 851 871 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-2"}', values: '237 250+19x2 308 326 345+17x2 398 417 438 455 474 496 514 534 553 574 594 615 635+21x3 718 741 761 782 802 823 843 864 884 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Put",job="etcd",node="master-0"}', values: '15 16 16+2x2 20 20 21 21 23 24 24 26 27 29 30 30 31 33 33 36+1x3 41 44 45+0x3 47 47+1x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Put",job="etcd",node="master-1"}', values: '_x1 13 14 14 15 15 16+0x2 18 18 19 21+0x3 22 23 26+1x3 31 31 32+0x2 33+1x3 36+1x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Put",job="etcd",node="master-2"}', values: '13 14 16+0x2 18 20+1x2 22+0x3 23 24 24 25+0x2 27 28 28+2x3 35+1x3 40 40 41 41 42 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-0"}', values: '603 634 674 715 757 795 831 868 903 939 979 1015+35x2 1129 1163 1198 1232 1271+37x3 1420 1456 1494 1530 1575 1614 1651+38x2 1763 1801 1840 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-1"}', values: '_x1 571 597 642 680 722 759 805 837 879 913 952 986 1025 1061 1104 1135 1175 1213 1253 1289 1328 1366 1407 1444 1484 1520 1565 1608 1648 1684 1725 1763 1804 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-2"}', values: '699 731 764 811+40x2 929 965 1002 1041 1079 1116 1149 1191 1232 1265 1306+39x2 1421 1459+41x3 1620+42x2 1744 1784 1822+40x3 1980 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-1"}', values: '_x1 0 1+0x31 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-2"}', values: '0 1+0x32 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-0"}', values: '296 316+24x4 435 457 480 504 529+24x2 600 629 652+24x2 727 752 778 803 829 854 880 904 934 959 985 1010 1036 1061 1087 1112 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-1"}', values: '_x1 299 320 343 369 391 417 440 462 485 510+23x2 580 605 634 658 681 707 732 759 784 810 835 861 886 912 942 968 993 1019 1044 1070 1095 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-2"}', values: '294 313 337+25x2 410 434 457 479+24x2 552 575 599 629 651 677 701 727 752 778 803 829 854 880 905 936 961 988 1013 1039 1064 1090 1115 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-0"}', values: '71 74 79 82+0x10 84+0x11 86+0x7 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-1"}', values: '_x1 25 25 27 27 29 29 31 31 33 33 35 35 37 37 39 39 41 41 43 43 45 45 47 47 49 49 51 51 53 53 55 55 57 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-2"}', values: '306 324 336 353 365 376 390 399 412 422 433 446+12x2 481 489 503 515 529 537 550 561 575 587 595 609 619 634 645 654 667 678 694 705 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-0"}', values: '1+0x22 2+0x10 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-0"}', values: '2+0x22 4+0x2 5+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-0"}', values: '8 10+0x9 13+0x2 16+0x8 18+0x2 21+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-0"}', values: '9 12 14+0x8 17+0x2 20+0x8 23+0x2 26+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.1",node="master-0"}', values: '12 15 17+0x8 20+0x2 23+0x8 26+0x2 29+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-0"}', values: '12 15 17+0x8 20+0x2 23+0x8 26+0x2 29+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-1"}', values: '_x1 1+0x32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-1"}', values: '_x1 1+0x32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-1"}', values: '_x1 1+0x13 2+0x11 3+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-1"}', values: '_x1 1+0x13 2+0x11 3+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-2"}', values: '0+0x33 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-2"}', values: '1+0x25 2+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-2"}', values: '1+0x25 2+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-2"}', values: '1+0x13 2+0x11 3+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-2"}', values: '1+0x13 2+0x11 3+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.005",node="master-1"}', values: '_x1 0+0x32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.25",node="master-1"}', values: '_x1 0+0x32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.5",node="master-1"}', values: '_x1 0+0x24 1+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="+Inf",node="master-1"}', values: '_x1 0+0x24 1+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="DeleteRange",job="etcd",le="0.005",node="master-1"}', values: '_x1 0+0x32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="DeleteRange",job="etcd",le="0.01",node="master-1"}', values: '_x1 0+0x24 1+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="DeleteRange",job="etcd",le="+Inf",node="master-1"}', values: '_x1 0+0x24 1+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.005",node="master-1"}', values: '_x1 2 2 3+0x7 4+0x3 5 5 6 6 8 8 10 10 12 12 13 13 14 14 15 15 17 17 19 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.01",node="master-1"}', values: '_x1 5 5 7+0x5 8 8 9+0x3 10 10 11 11 13 13 15 15 17 17 18 18 20 20 21 21 23 23 25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.025",node="master-1"}', values: '_x1 7 7 9 9 10 10 11 11 13 13 15+0x3 16 16 18 18 20 20 22 22 24 24 26 26 28 28 30 30 32 32 34 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.05",node="master-1"}', values: '_x1 8 8 10 10 12 12 14 14 16 16 18 18 19 19 21 21 23 23 25 25 27 27 29 29 31 31 33 33 35 35 37 37 39 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.1",node="master-1"}', values: '_x1 8 8 10 10 12 12 14 14 16 16 18 18 20 20 22 22 24 24 26 26 28 28 30 30 32 32 34 34 36 36 38 38 40 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="+Inf",node="master-1"}', values: '_x1 8 8 10 10 12 12 14 14 16 16 18 18 20 20 22 22 24 24 26 26 28 28 30 30 32 32 34 34 36 36 38 38 40 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.005",node="master-2"}', values: '0+0x15 1+0x17 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.01",node="master-2"}', values: '0+0x15 1+0x11 2+0x5 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.025",node="master-2"}', values: '1+0x2 2+0x12 3+0x11 4+0x5 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="+Inf",node="master-2"}', values: '1+0x2 2+0x12 3+0x11 4+0x5 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-0"}', values: '263 276+19x2 336 358 375+18x2 432 451 471 490 511 531 552 570 592 617 641 663+24x4 781+24x2 854 877 903 927 953 975 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-0"}', values: '274 288+20x2 351 374 393 413 434 456 476 500 521+22x2 588 608 631 656+24x3 753 778+24x2 851+25x2 925 951 976 1002 1027 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-0"}', values: '287 304 326 350+23x2 417 438 460 484 507 532 553 575 600+23x2 670 696 721 747 771+26x3 873 901 926 952 977 1003 1028 1054 1079 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-0"}', values: '293 311+24x2 382 406+22x2 473+24x2 546+22x2 617+23x2 687 713 738 764 789+26x3 891 919 944 970 995 1021 1046 1072 1097 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-0"}', values: '297 315+24x2 386 410 433 455 478+24x2 551 573 596 623 646+24x2 721 746 772 797+26x3 899 927 952 978 1003 1029 1054 1080 1105 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.25",node="master-0"}', values: '298 316+24x4 435 457 480+24x2 553 575 599 626 649+24x2 724 749 775 800+26x3 902 930 955 981 1006 1032 1057 1083 1108 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-0"}', values: '298 316+24x4 435 457 480+24x2 553 575 599 626 649+24x2 724 749 775 800+26x3 902 930 955 981 1006 1032 1057 1083 1108 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-1"}', values: '_x1 234 249 266 286 303 324 342 357 376 394+19x2 450+19x3 525 546 566 587+20x3 669 689 710 732 753 773 794 814 835 855 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-1"}', values: '_x1 239 255 272 292 309 330 348 364 383 401+19x4 497 516 534 555 575 596 616 637 657 679 699 720 742 763 783 804 824 845 865 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-1"}', values: '_x1 240 256 273 294 311 332 350 366+19x5 481 502 521 539 560 580 601 621 642 662 684 704 725 747 768 788 809 829 850 870 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-1"}', values: '_x1 241 257 274 295 312 333 351 367+19x5 482 503 522 540 561 581 602 622 643 663 685 705 726 748 769 789 810 830 851 871 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-1"}', values: '_x1 241 257 274 295 312 333 351 367+19x5 482 503 522 540 561 581 602 622 643 663 685 705 726 748 769 789 810 830 851 871 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-2"}', values: '232 244 261 280 300+18x2 353 370+18x2 426 442 461 481 499+19x2 557 577 598+20x2 659 680 700 721 741 762 782 803 823 844 864 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-2"}', values: '234 247 265 284 304 322 341+17x2 393 411 431 447 466 487 505+19x2 564 584 605+20x2 666 687 707 728 748 769 789 810 830 851 871 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-2"}', values: '237 250 268 287 307 325 344+17x2 396 414 434 451 470 492 510 530 549 570 590 611 631+21x3 714 737 757 778 798 819 839 860 880 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-2"}', values: '237 250+19x2 308 326 345 362+18x2 417 437 454 473 495 513 533 552 573 593 614 634+21x3 717 740 760 781 801 822 842 863 883 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-2"}', values: '237 250+19x2 308 326 345 362+18x2 417 438 455 474 496 514 534 553 574 594 615 635+21x3 718 741 761 782 802 823 843 864 884 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-2"}', values: '237 250+19x2 308 326 345 362+18x2 417 438 455 474 496 514 534 553 574 594 615 635+21x3 718 741 761 782 802 823 843 864 884 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.005",node="master-0"}', values: '0+0x24 1 2+0x3 4 4 5 5 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.01",node="master-0"}', values: '0+0x24 1 2+0x3 4 4+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.025",node="master-0"}', values: '0+0x24 1 2+0x3 4 4+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.05",node="master-0"}', values: '3+0x23 4 6 7+0x3 9 9+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.1",node="master-0"}', values: '10+0x2 11 12+0x2 13+0x7 14+0x2 16 16 18+1x3 23 26 27+0x3 29 29+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.25",node="master-0"}', values: '14 15 15 17 18+0x2 19 19 21 22 22 24 25 27 28 28 29 31 31 34+1x3 39 42 43+0x3 45 45+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.5",node="master-0"}', values: '15 16 16+2x2 20 20 21 21 23 24 24 26 27 29 30 30 31 33 33 36+1x3 41 44 45+0x3 47 47+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="+Inf",node="master-0"}', values: '15 16 16+2x2 20 20 21 21 23 24 24 26 27 29 30 30 31 33 33 36+1x3 41 44 45+0x3 47 47+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.005",node="master-1"}', values: '_x1 0+0x26 1+1x2 3 3 4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.01",node="master-1"}', values: '_x1 0+0x26 1+1x2 3+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.025",node="master-1"}', values: '_x1 1+0x18 2+0x3 3+0x2 4+1x3 7+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.05",node="master-1"}', values: '_x1 7+0x2 8+0x4 9+0x8 12+1x3 15 15 16+0x2 17+1x3 20+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.1",node="master-1"}', values: '_x1 11 12 12 13 13 14+0x2 16 16+1x2 18+0x2 19 19 22+1x3 27 27 28+0x2 29+1x3 32+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.25",node="master-1"}', values: '_x1 13 14 14 15 15 16+0x2 18 18 19 21+0x3 22 23 26+1x3 31 31 32+0x2 33+1x3 36+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="+Inf",node="master-1"}', values: '_x1 13 14 14 15 15 16+0x2 18 18 19 21+0x3 22 23 26+1x3 31 31 32+0x2 33+1x3 36+1x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.005",node="master-2"}', values: '0+0x26 1 1 3+0x3 4 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.01",node="master-2"}', values: '0+0x25 1+1x2 5 5 6 6 7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.025",node="master-2"}', values: '0+0x25 1+1x2 5 5 6 6 7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.05",node="master-2"}', values: '3+0x7 4+0x10 5 6 6+1x7 15 15 16 16 17 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.1",node="master-2"}', values: '11+0x4 12+0x2 13+0x10 14 15 15+2x3 22+1x3 27 27 28 28 29 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.25",node="master-2"}', values: '13 13 15+0x2 17 19+1x2 21+0x3 22 23 23 24+0x2 26 27 27+2x3 34+1x3 39 39 40 40 41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.5",node="master-2"}', values: '13 13 15+0x2 17 19+1x2 21+0x3 22 23 23 24+0x2 26 27 27+2x3 34+1x3 39 39 40 40 41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="1",node="master-2"}', values: '13 14 16+0x2 18 20+1x2 22+0x3 23 24 24 25+0x2 27 28 28+2x3 35+1x3 40 40 41 41 42 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="+Inf",node="master-2"}', values: '13 14 16+0x2 18 20+1x2 22+0x3 23 24 24 25+0x2 27 28 28+2x3 35+1x3 40 40 41 41 42 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-0"}', values: '235 236 239 251 266 275 278 282 287 296 301 309 315 323+6x2 344 356 376 398 410 432 457+19x2 509 524 549 570 589 614 638 669 689 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-0"}', values: '386 389 395 423 446 465 473 482 496 518 534 548 564 578 593 605 622 646+32x2 736 764 796 825 852 873+33x2 971 1001 1036 1069 1105 1133 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-0"}', values: '514 526 549 584 618 650 676 699 728 762 794+29x2 880 907 936 964 997 1034 1070 1103 1138 1176 1209 1246 1280 1323+37x2 1435 1473 1509+38x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-0"}', values: '569 589 624 663 700 738 773 805 838 873 912 946 977 1010 1049 1083 1115 1148 1187 1224 1259 1296 1334 1370 1408 1444 1488 1526 1563+38x2 1675 1713 1752 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-0"}', values: '596 623 662+40x2 780 816 853 888 924 964 999 1033 1068 1110 1144 1179 1213 1252+37x3 1401 1437 1475 1511 1555 1594 1631+38x2 1743 1781 1820 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-0"}', values: '603 632 672 713 753 791 827 864 899 935 975 1011+35x2 1125 1159 1194 1228 1267+37x3 1416 1452 1490 1526 1571 1610 1647+38x2 1759 1797 1836 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-0"}', values: '603 634 674 715 757 795 831 868 903 939 979 1015+35x2 1129 1163 1198 1232 1271+37x3 1420 1456 1494 1530 1575 1614 1651+38x2 1763 1801 1840 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-0"}', values: '603 634 674 715 757 795 831 868 903 939 979 1015+35x2 1129 1163 1198 1232 1271+37x3 1420 1456 1494 1530 1575 1614 1651+38x2 1763 1801 1840 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-1"}', values: '_x1 382 388 402 428 448 471 488 499 520 536 556 580 600 615 632 643 660 682 712 744 770 797 835 868 899 921 955 996 1028 1056 1093 1128 1167 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-1"}', values: '_x1 470 483 510 544 571 603 636 656 690 716 751 779 806 831 860 879 909 942 979 1014 1047 1082 1123+36x2 1228 1270 1313 1352 1387 1428 1466 1507 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-1"}', values: '_x1 539 563 602 640 675 711 756 785 824 856 895+33x2 996 1033 1062+36x2 1174 1210 1249 1287 1328 1364 1404 1439 1484 1527 1567 1603 1644 1682 1723 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-1"}', values: '_x1 560 585 630 668+37x2 788 820 861 894 934 967 1005 1040 1083 1115+38x2 1231 1267 1306 1344 1385 1422 1462 1498 1543 1586 1626 1662 1703 1741 1782 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-1"}', values: '_x1 570 596 641 679 718 755 801 833 875 909 949 982 1021 1057 1100 1132 1171 1209 1249 1285 1324 1362 1403 1440 1480 1516 1561 1604 1644 1680 1721 1759 1800 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-1"}', values: '_x1 571 597 642 680 719 756 802 834 876 910 950 983 1022 1058 1101 1133 1172 1210 1250 1286 1325 1363 1404 1441 1481 1517 1562 1605 1645 1681 1722 1760 1801 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-1"}', values: '_x1 571 597 642 680 722 759 805 837 879 913 953 986 1025 1061 1104 1136 1175 1213 1253 1289 1328 1366 1407 1444 1484 1520 1565 1608 1648 1684 1725 1763 1804 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-1"}', values: '_x1 571 597 642 680 722 759 805 837 879 913 953 986 1025 1061 1104 1136 1175 1213 1253 1289 1328 1366 1407 1444 1484 1520 1565 1608 1648 1684 1725 1763 1804 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-2"}', values: '293 294 299 310 327 333 335 339 341 352 358 373 379 386 391 398 408 426 443 470 485 505 529 556 576 598 616+23x2 684+33x2 782 799 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-2"}', values: '457 462 473 497 523 539+11x2 570 590 606 634 647 668 682 700 715 745 774 808 837 871 903 940 971 1003 1032 1068 1103 1136 1176 1213 1252 1280 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-2"}', values: '615 629 652 694+32x2 787 816 840 873 901 935 963 1001+28x2 1089 1125 1162+36x2 1274 1313 1353 1389 1430 1472+40x2 1589+40x3 1747 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-2"}', values: '669 686 717 763 798+38x2 907 938 974 1009 1046 1076 1116 1153 1185 1224 1262 1301 1337 1376 1416+41x2 1536 1577 1619+40x2 1736+40x3 1894 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-2"}', values: '690 716 749 796 834 874 912 948 983 1022 1060 1097 1129 1171 1212 1245 1287 1325 1364 1401 1440 1480+41x2 1600+42x2 1724 1764 1802+40x3 1960 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-2"}', values: '696 727 760 807+40x2 925 961 998+39x2 1113 1146 1188 1229 1262 1304 1342 1381 1418 1457 1497+41x2 1617+42x2 1741 1781 1819+40x3 1977 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-2"}', values: '699+33x2 812+40x2 930 966 1003+39x2 1118 1151 1193 1234 1267 1309 1347 1386 1423 1462 1502+41x2 1622+42x2 1746 1786 1824+40x3 1982 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-2"}', values: '699+33x2 812+40x2 930 966 1003+39x2 1118 1151 1193 1234 1267 1309 1347 1386 1423 1462 1502+41x2 1622+42x2 1746 1786 1824+40x3 1982 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-1"}', values: '_x1 0+0x32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="5",node="master-1"}', values: '_x1 0+0x32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="10",node="master-1"}', values: '_x1 0 1+0x31 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-1"}', values: '_x1 0 1+0x31 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-2"}', values: '0+0x33 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="2.5",node="master-2"}', values: '0+0x33 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="5",node="master-2"}', values: '0 1+0x32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-2"}', values: '0 1+0x32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-0"}', values: '290 310 332+24x3 426 446 468 491 516+24x2 586 615 638+24x2 713+25x3 814 838 863 886 915 940 966 991 1017 1042 1068 1092 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-0"}', values: '294 314+24x4 432+22x2 499 524+24x2 594 623 646+24x2 721 746 772 797 823 848 874 897 926 951 977 1002 1028 1053 1079 1104 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-0"}', values: '296 316+24x4 434+22x2 502 527+24x2 598 627 650+24x2 725 750 776 801 827 852 878 902 931 956 982 1007 1033 1058 1084 1109 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.05",node="master-0"}', values: '296 316+24x4 435 457 480 504 529+24x2 600 629 652+24x2 727 752 778 803 829 854 880 904 933 958 984 1009 1035 1060 1086 1111 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.25",node="master-0"}', values: '296 316+24x4 435 457 480 504 529+24x2 600 629 652+24x2 727 752 778 803 829 854 880 904 933 958 984 1009 1035 1060 1086 1111 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.5",node="master-0"}', values: '296 316+24x4 435 457 480 504 529+24x2 600 629 652+24x2 727 752 778 803 829 854 880 904 934 959 985 1010 1036 1061 1087 1112 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-0"}', values: '296 316+24x4 435 457 480 504 529+24x2 600 629 652+24x2 727 752 778 803 829 854 880 904 934 959 985 1010 1036 1061 1087 1112 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-1"}', values: '_x1 293 313 336 361 383 409 432 453 475 499+22x2 566 591 620 644 667 693 717 744 769 795 819 845 870 894 924 950 975 1001 1026 1052 1077 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-1"}', values: '_x1 295 315 338 364 386 412 435 456 479 504+23x3 598 627 651 674 700 724 751 776 802 827 853+25x2 933 959 984 1010 1035 1061 1086 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-1"}', values: '_x1 297 317 340 366 388 414 437 459 482 507+23x3 601 630 654 677 703 728 755 780 806 831 857+25x2 937 963 988 1014 1039 1065 1090 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.05",node="master-1"}', values: '_x1 299 320 343 369 391 417 440 462 485 510+23x3 604 633 657 680 706 731 758 783 809 834 860+25x2 940 966 991 1017 1042 1068 1093 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.1",node="master-1"}', values: '_x1 299 320 343 369 391 417 440 462 485 510 533 557 580 605 634 658 681 707 732 759 784 810 835 861 886 912 942 968 993 1019 1044 1070 1095 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-1"}', values: '_x1 299 320 343 369 391 417 440 462 485 510 533 557 580 605 634 658 681 707 732 759 784 810 835 861 886 912 942 968 993 1019 1044 1070 1095 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-2"}', values: '287 304+24x2 377 400 424 447 469 492 514 539+23x2 613 635+24x2 709 734 760 783 809+25x3 914 938 965 990 1016 1041 1067 1092 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-2"}', values: '290 308+24x2 381 404 428 451 473+23x2 544+23x2 620 643+24x2 717 742 768 791 817 842 868 893 923 948 975 1000 1026 1051 1077 1102 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-2"}', values: '291 310 334+25x2 407 431+23x2 501 524 549 572 596 626 649 674 698 724 749 775 800 826 851 877 902 932 957 984 1009 1035 1060 1086 1111 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.05",node="master-2"}', values: '294 313 337+25x2 410 434+23x2 504 527 552 575 599 629 652 677 701 727 752 778 803 829 854 880 905 935 960 987 1012 1038 1063 1089 1114 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.1",node="master-2"}', values: '294 313 337+25x2 410 434+23x2 504 527 552 575 599 629 652 677 701 727 752 778 803 829 854 880 905 936 961 988 1013 1039 1064 1090 1115 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-2"}', values: '294 313 337+25x2 410 434+23x2 504 527 552 575 599 629 652 677 701 727 752 778 803 829 854 880 905 936 961 988 1013 1039 1064 1090 1115 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-0"}', values: '17+0x33 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-0"}', values: '35 35 36+0x11 37+0x19 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-0"}', values: '60 61 63 66+0x10 68+0x11 70+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-0"}', values: '71 73 78 81+0x10 83+0x11 85+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-0"}', values: '71 74 79 82+0x10 84+0x11 86+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-0"}', values: '71 74 79 82+0x10 84+0x11 86+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-1"}', values: '_x1 17+0x13 18+0x3 20 20 21 21 23 23 24 24 26+0x3 27 27 28 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-1"}', values: '_x1 18 18 19 19 20+0x3 22 22 23+0x3 24 24 25 25 27 27 29 29 31 31 32 32 34 34 35 35 36 36 38 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-1"}', values: '_x1 22 22 24 24 25 25 26 26 28 28 30 30 31 31 33 33 35 35 37 37 39 39 41 41 43 43 45 45 47 47 49 49 51 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-1"}', values: '_x1 25 25 27 27 28 28 30 30 32 32 34 34 36 36 38 38 40 40 42 42 44 44 46 46 48 48 50 50 52 52 54 54 56 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-1"}', values: '_x1 25 25 27 27 28 28 30 30 32 32 34 34 36 36 38 38 40 40 42 42 44 44 46 46 48 48 50 50 52 52 54 54 56 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.25",node="master-1"}', values: '_x1 25 25 27 27 29 29 31 31 33 33 35 35 37 37 39 39 41 41 43 43 45 45 47 47 49 49 51 51 53 53 55 55 57 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-1"}', values: '_x1 25 25 27 27 29 29 31 31 33 33 35 35 37 37 39 39 41 41 43 43 45 45 47 47 49 49 51 51 53 53 55 55 57 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-2"}', values: '78+1x2 86 89 89 92+0x4 93 93 96 97+0x2 101 105 107 112 119 128 135 139 142 146 153 157 159 169 177 190 192 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-2"}', values: '166 168 171 181 187 188 194 194 197 201 203+3x2 215 217 222 224 231 237 242+9x2 271 282 287 298 306 317 324 330 341 351 367 373 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-2"}', values: '260 269 276 292 302 311 323 329 336 345 351 363 371 382+5x2 400 411 424 431 444 455 468 480 487 499 508 523 534 542 555 566 582 593 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-2"}', values: '290 303 315 332+11x2 366 374 385+10x2 418+11x3 458 470 481 495 502 515 526 539 551 558 572 581 596 607 616 629 640 656 667 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-2"}', values: '303 319 331 348 360 371 385 394 407 417 428 441+12x2 476 484 497 509 523 531 544 555 569 581 588 602 612 627 638 647 660 671 687 698 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.25",node="master-2"}', values: '306 324 336 353 365 376 390 399 412 422 433 446+12x2 481 489 503 515 529 537 550 561 575 587 595 609 619 634 645 654 667 678 694 705 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-2"}', values: '306 324 336 353 365 376 390 399 412 422 433 446+12x2 481 489 503 515 529 537 550 561 575 587 595 609 619 634 645 654 667 678 694 705 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-2"}', values: '0+0x33 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.25",node="master-2"}', values: '0+0x33 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.5",node="master-2"}', values: '1+0x33 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-2"}', values: '1+0x33 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-1"}', values: '_x1 1357 17265+8635x31 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-2"}', values: '-7278 8630+8635x32 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-1"}', values: '_x1 0 0 25909+8635x30 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-2"}', values: '0 0 17273+8635x31 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MembershipAsExpected"}', values: '1+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-client",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-metric-client",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="served"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="served"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="served"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="served"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="served"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="served"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="served"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="served"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="served"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="stored"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="false",job="metrics"}', values: '0.1+0x33 stale'}
+  - {series: 'openshift_etcd_operator_last_pass_timestamp_seconds{job="metrics"}', values: '-3 8638 17278 25914+8635x11 129594+8635x11 233274+8635x6 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="voter"}', values: '1+0x33 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="b83f7752604dc923",job="metrics",member="master-2",role="voter"}', values: '1+0x33 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="leader"}', values: '1+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="leader"}', values: '1+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="learner"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="unstarted"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="voter"}', values: '2+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="leader"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="learner"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="unstarted"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="voter"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="leader"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="learner"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="unstarted"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="voter"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="current"}', values: '1+0x33 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="target"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="current"}', values: '1+0x33 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="target"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="current"}', values: '1+0x33 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="target"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",state="latest"}', values: '1+0x33 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="defragmentation"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="maintenance"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="replacement"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="rollout"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_replacements_total{job="metrics"}', values: '0+0x33 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="metrics-signer-ca"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="signer-ca"}', values: '1824.9981915+0x33 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="apiservices.apiregistration.k8s.io"}', values: '_x1 26396 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterrolebindings"}', values: '_x1 38905 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterroles"}', values: '_x1 75144+0x32 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="configmaps"}', values: '_x1 73180 102816+0x31 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '_x1 934638+0x32 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="etcds.operator.openshift.io"}', values: '_x1 128910 377384+0x31 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="events"}', values: '_x1 139104 321501+0x31 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="machines.machine.openshift.io"}', values: '_x1 57522+0x32 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="nodes"}', values: '_x1 81756 165015+0x31 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="others"}', values: '_x2 40001631+0x31 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="pods"}', values: '_x1 130336 361214+0x31 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="secrets"}', values: '_x2 77538+0x31 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="apiservices.apiregistration.k8s.io"}', values: '26396 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="clusterrolebindings"}', values: '38905 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="clusterroles"}', values: '75144+0x33 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="configmaps"}', values: '73180 102816+0x32 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '934638+0x33 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="etcds.operator.openshift.io"}', values: '128910 377384+0x32 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="events"}', values: '137463 321501+0x32 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="machines.machine.openshift.io"}', values: '57522+0x33 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="nodes"}', values: '81756 165015+0x32 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="others"}', values: '_x1 40001631+0x32 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="pods"}', values: '130336 361214+0x32 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="secrets"}', values: '_x1 77538+0x32 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-0"}', values: '-131328+0x33 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-1"}', values: '_x1 -131328+0x32 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-2"}', values: '-131328+0x33 stale'}
+  - {series: 'process_start_time_seconds{job="metrics"}', values: '-100224+0x33 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-0"}', values: '2188+0x24 2234+0x8 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-1"}', values: '_x1 2199+0x24 2245+0x7 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-2"}', values: '2198+0x24 2244+0x8 stale'}
+  - {series: 'scrape_samples_scraped{job="metrics"}', values: '1862+0x33 stale'}
+  - {series: 'up{job="etcd",node="master-0"}', values: '1+0x33 stale'}
+  - {series: 'up{job="etcd",node="master-1"}', values: '_x1 1+0x32 stale'}
+  - {series: 'up{job="etcd",node="master-2"}', values: '1+0x33 stale'}
+  - {series: 'up{job="metrics"}', values: '1+0x33 stale'}
+  promql_expr_test:
+  - expr: group by (alertname, node) (last_over_time(ALERTS{alertstate="firing",alertname!="etcdMemberCommunicationSlow"}[1d]))
+    eval_time: 79h12m0s
+    exp_samples:
+    - {labels: '{alertname="etcdBackupsLate",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdTrialRestoreLate",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdDatabaseFillsUp"}', value: 1}
+    - {labels: '{alertname="etcdDatabaseHighFragmentationRatio",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdDatabaseHighFragmentationRatio",node="master-1"}', value: 1}
+    - {labels: '{alertname="etcdDatabaseHighFragmentationRatio",node="master-2"}', value: 1}
