@@ -270,7 +270,7 @@
   - &any-index
     function: pkg/decide/membership.draft.learnerCaughtUp
     begin: return reason.Finding{}
-  breaks: "passes promote only who may vote [I3 I9 R5.2]"
+  breaks: though it did not know that the learner is well
 - scenario: foreign-hook
   rule: R4.5
   about: a hook is removed with all others beside it
@@ -338,7 +338,7 @@
   about: every Machine counts, also those that will never have a vote
   changes:
   - function: pkg/decide/guard.draft.minAvailable
-    begin: return p.currentMachines() - 1
+    begin: return p.currentMachines() - 1 + len(p.guardsWithoutVote())
   breaks: "the drain was not done within"
 - scenario: machine-deleted-at-the-moment-of-promotion
   rule: R6.5
@@ -368,7 +368,19 @@
   about: a member that hangs is waited for five times as long
   changes:
   - function: pkg/etcdclient.Client.probe
-    begin: const ProbeTimeout = 5 * ProbeTimeout
+    # A longer timeout would not do: the connection gives up by itself.
+    begin: defer linger()()
+    beside: |
+      import "time"
+
+      func linger() func() {
+        began := time.Now()
+        return func() {
+          if time.Since(began) >= ProbeTimeout {
+            time.Sleep(4 * ProbeTimeout)
+          }
+        }
+      }
   breaks: "not so within"
 - scenario: dual-stack
   rule: R11
@@ -417,13 +429,13 @@
   breaks: wait until revision == 2
 - scenario: rotate-every-minute
   rule: R14.3
-  about: a new signer is made before everybody trusts the last one
+  about: a new signer is made before everybody trusts the last one, so that signers pile up
   changes:
   - function: pkg/decide/certificates.draft.judgeSigner
     begin: |
       p.Make = p.Newest.Stored.Fails()
       return
-  breaks: no member answered
+  breaks: grep -c BEGIN
 - scenario: lost-data
   rule: R17.4
   about: a member that has lost its data stays
