@@ -22,7 +22,7 @@ func TestHostsOfAFullEtcdTakeTurns(t *testing.T) {
 		"the first makes room":      {[]Database{full, full, full}, []RoomStep{MakeRoom, WaitForTurn, WaitForTurn}},
 		"then the second":           {[]Database{small, full, full}, []RoomStep{WaitForTurn, MakeRoom, WaitForTurn}},
 		"all have room":             {[]Database{with(small, func(d *Database) { d.Used = 1 }), small, with(small, func(d *Database) { d.Bytes = 80 })}, all(LiftAlarms)},
-		"nobody has deleted enough": {[]Database{with(full, func(d *Database) { d.Used = 81 }), full, full}, all(WaitForDeletion)},
+		"nobody has deleted enough": {[]Database{with(full, func(d *Database) { d.Bytes, d.Used, d.Limit = 1000, 801, 1000 }), full, full}, all(WaitForDeletion)},
 		"one does not answer":       {[]Database{full, full, with(full, func(d *Database) { d.Healthy = false })}, all(WaitForVoter)},
 		"the limit is not known":    {[]Database{small, with(small, func(d *Database) { d.Limit = 0 }), small}, all(WaitForVoter)},
 		"one member":                {[]Database{full}, []RoomStep{MakeRoom}},

@@ -22,7 +22,7 @@ func TestAnUpgradeAndAGuardDoNotWaitForEachOther(t *testing.T) {
 		"no voter is missing":                           {edits(world.MemberGone(a), world.Voter(d), runs(2)), false},
 		"its node was replaced, and keeps the old etcd": {edits(world.MemberGone(a), world.Voter(d), runs(1)), true},
 		"its node has no pod of etcd":                   {edits(world.MemberGone(a), world.Voter(d), runs(0)), false},
-		"its node is gone":                              {edits(world.MemberGone(a), world.Voter(d), world.NodeGone(a), world.GuardGone(a), unreadyGuard(a)), false},
+		"its node is gone":                              {edits(world.MemberGone(a), world.Voter(d), world.Facts(func(s *facts.Snapshot) { s.Nodes = s.Nodes[1:] })), false},
 		"another voter is missing":                      {edits(world.MemberGone(b), unready(a), outdated(a)), false},
 		"the version is unknown":                        {edits(ended(a), version(facts.Unknown)), false},
 		"an owner is unknown too":                       {edits(ended(a), world.Member(b, func(m *facts.Member) { m.PeerAddresses = nil })), false},
