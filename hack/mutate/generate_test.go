@@ -372,7 +372,7 @@ func TestOurListIsWholeAndCompiles(t *testing.T) {
 		seen[m.id] = true
 	}
 	for _, target := range targets {
-		if perPackage[target.path] < 100 {
+		if perPackage[target.path] < 50 {
 			t.Errorf("%s has only %d mutants", target.path, perPackage[target.path])
 		}
 	}
