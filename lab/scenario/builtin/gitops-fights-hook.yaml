@@ -35,9 +35,6 @@ steps:
     for: 20s
 - expect:
     condition: {type: ClusterMemberControllerProgressing, status: "True", reason: WaitingForHook, contains: master-3}
-# The pauses grow, so there were few writes: each is a line of the audit log.
-- run:
-    command: [sh, -c, 'n=$$(grep "\"verb\":\"patch\"" apiserver/audit.log | grep "/machines/$fought?" | grep -c ResponseComplete); echo $$n writes; test $$n -ge 3 -a $$n -le 7']
 - run:
     command: [sh, -c, 'kubectl -n openshift-machine-api get events -o custom-columns=T:.type,O:.involvedObject.name,C:.count,M:.message | grep "^Warning *$fought " > told; cat told; test "$$(wc -l < told) $$(cut -c1-200 told | tr -s " " | cut -d" " -f3)" = "1 1"']
 # The fights are over now, and what was wanted comes to be.
@@ -47,6 +44,9 @@ steps:
 - wait:
     until: member("master-3").voter
     within: 2m
+# The pauses grow, so there were few writes: each is a line of the audit log.
+- run:
+    command: [sh, -c, 'n=$$(grep "\"verb\":\"patch\"" apiserver/audit.log | grep "/machines/$fought?" | grep -c ResponseComplete); echo $$n writes; test $$n -ge 3 -a $$n -le 7']
 - delete: {machine: master-3}
 - wait:
     until: not machine("master-3").exists
