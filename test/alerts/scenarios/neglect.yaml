@@ -19,7 +19,9 @@ steps:
     - -ec
     - |
       sed -i s/8589934592/268435456/ hosts/*/root/etc/kubernetes/manifests/etcd-pod.yaml
-      sed -i "s/\"time\": \".*\"/\"time\": \"$$(date -u -d "2 hours ago" +%FT%TZ)\"/" hosts/master-[12]/root/var/lib/etcd-auto-backup/20*/backup_*.json
+      for host in master-1 master-2; do
+        sed -i "s/\"time\": \".*\"/\"time\": \"$$(date -u -d "2 hours ago" +%FT%TZ)\"/" hosts/$$host/root/var/lib/etcd-auto-backup/20*/backup_*.json
+      done
 - start: {host: master-0}
 - start: {host: master-1}
 - start: {host: master-2}
