@@ -139,6 +139,10 @@ func (j *judge) recorded() {
 		return
 	}
 	gaps := slices.DeleteFunc(j.Gaps(j.Facts[0].At, j.End.At-j.afterLooks(), longestGap), j.dark)
+	if i := slices.IndexFunc(gaps, j.fillsCaches); i >= 0 {
+		j.assume("that objects did nothing wrong while the API server filled its caches after the restore, from " + seconds(gaps[i].From) + " on")
+		gaps = slices.DeleteFunc(gaps, j.fillsCaches)
+	}
 	if len(gaps) > 0 {
 		worst := slices.MaxFunc(gaps, func(a, b history.Gap) int { return int(a.Length() - b.Length()) })
 		j.strained(text, fmt.Sprintf("the %s were not seen for %s from %s on, more than %s (%d such gaps)", worst.Of, seconds(worst.Length()), seconds(worst.From), longestGap, len(gaps)), worst.From)

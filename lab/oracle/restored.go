@@ -24,7 +24,7 @@ func sinceRestore(r history.Recording) (history.Recording, bool) {
 	if from == 0 {
 		return r, false
 	}
-	// The API server takes a moment to find it.
+	// The member takes a moment to serve.
 	if i := slices.IndexFunc(r.Facts, func(f facts.Facts) bool {
 		return f.ObjectsAt >= from && f.ObjectsProblem == "" && f.MembersProblem == ""
 	}); i >= 0 {
@@ -37,6 +37,15 @@ func sinceRestore(r history.Recording) (history.Recording, bool) {
 	})
 	r.Load.From = max(r.Load.From, from)
 	return r, true
+}
+
+// cachesFilled is how long after a restore the API server may take to find the new cluster and to read it.
+const cachesFilled = 30 * time.Second
+
+// fillsCaches: the API server answers from its old caches all through a restore. When it finds
+// the new cluster it drops them, and lists nothing until they are filled again.
+func (j *judge) fillsCaches(gap history.Gap) bool {
+	return j.restored && gap.Of == "objects" && gap.To <= j.Facts[0].At+cachesFilled
 }
 
 // oneCluster: whatever is restored, two clusters never serve at the same time.
