@@ -145,8 +145,12 @@ func readFolder(name string) ([]file, error) {
 		return nil, err
 	}
 	defer func() { _ = root.Close() }()
+	return readTree(root.FS())
+}
+
+func readTree(tree fs.FS) ([]file, error) {
 	var files []file
-	err = fs.WalkDir(root.FS(), ".", func(name string, entry fs.DirEntry, err error) error {
+	err := fs.WalkDir(tree, ".", func(name string, entry fs.DirEntry, err error) error {
 		base, below, inside := splitBase(name)
 		switch {
 		case err != nil && inside && leadsToPart(below):
@@ -172,9 +176,9 @@ func readFolder(name string) ([]file, error) {
 			return nil
 		}
 		// To open a pipe is to wait for somebody who writes.
-		if info, err := fs.Stat(root.FS(), name); err != nil || !info.Mode().IsRegular() {
+		if info, err := fs.Stat(tree, name); err != nil || !info.Mode().IsRegular() {
 			f.err = errors.Join(errors.New("it is not a file"), err)
-		} else if opened, err := root.Open(name); err != nil {
+		} else if opened, err := tree.Open(name); err != nil {
 			f.err = err
 		} else {
 			f.text, f.err = read(opened)
