@@ -6,13 +6,15 @@ import (
 	"strconv"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // thresholdName has etcd defragment its database before it serves, if that frees so many MiB. The member is away anyway, and a
 // cluster of one has no better time.
 const thresholdName = "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES"
 
-// defragThreshold returns its value: 45 % of the database (rule R18.1), from 45 to 500 MiB. It is empty unless the disk has twice
+// defragThreshold returns its value: the share of the database that rule R18.1 names, from 45 to 500 MiB. It is empty unless the disk has twice
 // the size of the database free. etcd writes a copy to defragment, and does not start if that fails.
 func (c Config) defragThreshold() string {
 	database, err := os.Stat(filepath.Join(c.DataDirectory, memberFolder, "snap", "db"))
@@ -21,5 +23,5 @@ func (c Config) defragThreshold() string {
 		return ""
 	}
 	mebibytes := database.Size() >> 20
-	return strconv.FormatInt(min(max(mebibytes*45/100, 45), 500), 10)
+	return strconv.FormatInt(min(max(mebibytes*facts.FragmentedPercent/100, 45), 500), 10)
 }
