@@ -20,13 +20,15 @@ const vocabulary = "../../pkg/decide/reason/table.go"
 var neverCited = map[string]string{
 	"FactsContradict": "a world has no object twice, since each host has one of everything; the tables of the cores test it",
 
-	"R10.2":                byController,
-	"ChangeOutcomeUnknown": byController,
-	"LeaderUnknown":        byController,
-	"ComparisonFailed":     byController,
-	"LeaseNotFresh":        byController,
-	"DecidedAnew":          byController,
-	"RefusedByAPIServer":   byController,
+	"R10.2":                 byController,
+	"ChangeOutcomeUnknown":  byController,
+	"LeaderUnknown":         byController,
+	"ComparisonFailed":      byController,
+	"R19":                   byController,
+	"DailyComparisonFailed": byController,
+	"LeaseNotFresh":         byController,
+	"DecidedAnew":           byController,
+	"RefusedByAPIServer":    byController,
 	// Told of a Machine that the cores have let go.
 	"MachineHeldByCordonedNode": byController,
 	"RefusedByEtcd":             byController,

@@ -61,6 +61,7 @@ const (
 	R18_1 Rule = "R18.1"
 	R18_2 Rule = "R18.2"
 	R18_3 Rule = "R18.3"
+	R19   Rule = "R19"
 )
 
 // Reason is a stable CamelCase word for what is done or waited for; conditions, events, metrics and scripts show it.
@@ -234,6 +235,7 @@ const (
 	WaitingForOtherVoters   Reason = "WaitingForOtherVoters"
 	WaitingForComparison    Reason = "WaitingForComparison"
 	ComparisonFailed        Reason = "ComparisonFailed"
+	DailyComparisonFailed   Reason = "DailyComparisonFailed"
 	VotersDiffer            Reason = "VotersDiffer"
 	RevisionsCurrent        Reason = "RevisionsCurrent"
 	WaitingForRevision      Reason = "WaitingForRevision"
@@ -743,6 +745,9 @@ var Entries = []Entry{
 	{Reason: ComparisonFailed, Rule: R15_7, Group: "Rollout",
 		Message: "the data of the voters could not be compared, so none of them gets another etcd: {other}",
 		Unblock: "nothing, or bring back the member that is named: it is tried again every minute", DegradedAfter: 10 * time.Minute},
+	{Reason: DailyComparisonFailed, Rule: R19, Group: "Rollout",
+		Message: "the daily comparison of the voters fails, so damaged data would go unnoticed: {other}",
+		Unblock: "see the log and the disk of the member that is named; the operator tries again every hour", DegradedAfter: 24 * time.Hour},
 	{Reason: VotersDiffer, Rule: R15_7, Group: "Rollout",
 		Message: "the voters differ, so upgrades of etcd wait: {subject}",
 		Unblock: "copy a backup of each node to a safe place; when all others are healthy, remove the voter that is wrong with etcdctl member remove: it joins anew with the data of the others", DegradedAfter: AtOnce},

@@ -18,7 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
-const validity = 24 * time.Hour
+const validity = 72 * time.Hour
 
 // Authority issues certificates for one test.
 type Authority struct {

@@ -288,6 +288,25 @@ func TestVotersAreComparedOnceADay(t *testing.T) {
 		s.degraded("AsExpected", "")
 		after(s, time.Hour, 3)
 	})
+	run(t, "a day of failures is Degraded until a comparison works", func(s *scene) {
+		s.etcd.Pause(s.T, s.member(1))
+		for range 14 {
+			after(s, 2*time.Hour, 0)
+		}
+		after(s, 5*time.Minute, 0)
+		s.degraded(reason.DailyComparisonFailed, "master-1")
+		s.etcd.Resume(s.T, s.member(1))
+		after(s, time.Hour, 3)
+		s.degraded("AsExpected", "")
+	})
+	run(t, "a difference outlasts a comparison that fails", func(s *scene) {
+		s.etcd.Damage(s.T, s.member(1))
+		after(s, 2*time.Hour, 3)
+		s.etcd.Pause(s.T, s.member(1))
+		after(s, 2*time.Hour, 0)
+		after(s, 5*time.Minute, 0)
+		s.degraded(reason.VotersDiffer, "the data of node-b")
+	})
 }
 
 func (s *scene) member(i int) facts.MemberID {

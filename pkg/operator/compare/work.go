@@ -42,7 +42,7 @@ type Work struct {
 	at            time.Time
 	deviation     string
 	// failure says why the last comparison told nothing. The next one may begin at retryAt.
-	failure string
+	failure reason.Finding
 	retryAt time.Time
 	// routine: nothing waits for the comparison that runs. The next such one may begin at routineAt.
 	routine   bool
@@ -153,7 +153,7 @@ func differedBefore(p *pass.Pass) bool {
 func (w *Work) end(s *facts.Snapshot, deviation string, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.busy, w.failure = false, ""
+	w.busy, w.failure = false, reason.Finding{}
 	switch now := w.clock.Now(); {
 	case err == nil:
 		w.comparedState, w.compared, w.at, w.deviation = runningIn(s), healthyVoters(s), now, deviation
@@ -161,8 +161,10 @@ func (w *Work) end(s *facts.Snapshot, deviation string, err error) {
 	case w.routine:
 		// Each attempt holds up the clients of every member for a moment.
 		w.routineAt = now.Add(lasts)
+		w.failure = reason.Finding{Reason: reason.DailyComparisonFailed, Other: err.Error()}
 	default:
-		w.due, w.failure, w.retryAt = true, err.Error(), now.Add(pause)
+		w.due, w.retryAt = true, now.Add(pause)
+		w.failure = reason.Finding{Reason: reason.ComparisonFailed, Other: err.Error()}
 	}
 }
 
@@ -170,16 +172,17 @@ func (w *Work) end(s *facts.Snapshot, deviation string, err error) {
 func (w *Work) findings(step reason.Finding) (all []reason.Finding, next time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	switch {
-	case w.failure != "":
-		if w.clock.Now().Before(w.retryAt) {
-			next = w.retryAt
-		}
-		return []reason.Finding{{Reason: reason.ComparisonFailed, Other: w.failure}}, next
-	case w.deviation != "":
-		return []reason.Finding{{Reason: reason.VotersDiffer, Subject: w.deviation}}, next
-	case step.Reason == reason.WaitingForComparison:
-		return []reason.Finding{step}, next
+	// A comparison that fails does not take back a difference.
+	if w.deviation != "" {
+		all = append(all, reason.Finding{Reason: reason.VotersDiffer, Subject: w.deviation})
 	}
-	return nil, next
+	if w.failure.Reason != "" {
+		all = append(all, w.failure)
+	} else if step.Reason == reason.WaitingForComparison {
+		all = append(all, step)
+	}
+	if w.clock.Now().Before(w.retryAt) {
+		next = w.retryAt
+	}
+	return all, next
 }
