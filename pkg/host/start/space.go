@@ -1,6 +1,7 @@
 package start
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -17,6 +18,9 @@ const thresholdName = "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES"
 // defragThreshold returns its value: the share of the database that rule R18.1 names, from 45 to 500 MiB. It is empty unless the disk has twice
 // the size of the database free. etcd writes a copy to defragment, and does not start if that fails.
 func (c Config) defragThreshold() string {
+	if c.removeUnfinishedCopies() {
+		return ""
+	}
 	database, err := os.Stat(filepath.Join(c.DataDirectory, memberFolder, "snap", "db"))
 	var disk unix.Statfs_t
 	if err != nil || unix.Statfs(c.DataDirectory, &disk) != nil || int64(disk.Bavail)*disk.Bsize < 2*database.Size() {
@@ -24,4 +28,16 @@ func (c Config) defragThreshold() string {
 	}
 	mebibytes := database.Size() >> 20
 	return strconv.FormatInt(min(max(mebibytes*facts.FragmentedPercent/100, 45), 500), 10)
+}
+
+// removeUnfinishedCopies reports whether etcd was killed while it defragmented. On a slow disk the kubelet does that, and would
+// do it again at each start.
+func (c Config) removeUnfinishedCopies() bool {
+	copies, _ := filepath.Glob(filepath.Join(c.DataDirectory, memberFolder, "snap", "db.tmp.*"))
+	for _, name := range copies {
+		fmt.Fprintln(c.Log, "etcd did not finish its last defragmentation, so it starts without one")
+		// One that stays costs only space.
+		_ = os.Remove(name)
+	}
+	return len(copies) > 0
 }

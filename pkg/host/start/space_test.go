@@ -20,3 +20,14 @@ func TestASmallDatabaseIsDefragmentedAtStartToo(t *testing.T) {
 		}
 	}
 }
+
+func TestEtcdThatWasKilledWhileItDefragmentedStartsWithoutDoingIt(t *testing.T) {
+	c := Config{DataDirectory: t.TempDir(), Log: t.Output()}
+	file := filepath.Join(c.DataDirectory, memberFolder, "snap", "db")
+	if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, nil, 0o600), os.WriteFile(file+".tmp.123", nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	if next, later := c.defragThreshold(), c.defragThreshold(); next != "" || later != "45" {
+		t.Errorf("got %q for the next start, and %q for a later one", next, later)
+	}
+}
