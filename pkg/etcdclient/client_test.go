@@ -233,6 +233,8 @@ func (s *stubs) dial(urls []string, _ func() (*tls.Config, error)) (etcdclient.C
 
 func (c *stub) Broken() bool { return c.stubs.broken }
 
+func (c *stub) Work(context.Context) (etcdclient.Work, error) { return etcdclient.Work{}, nil }
+
 func (c *stub) Close() error {
 	c.stubs.mu.Lock()
 	defer c.stubs.mu.Unlock()

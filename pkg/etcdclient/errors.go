@@ -53,8 +53,7 @@ var (
 	ErrNotLeader = errors.New("the member is not the leader")
 	// ErrBadTransferee: leadership cannot go to that member; it is a learner or no member.
 	ErrBadTransferee = errors.New("leadership cannot move to this member")
-	// ErrIsCopied: somebody copies the database of the member that was to be defragmented, or it does not say whether; nothing
-	// was sent.
+	// ErrIsCopied: somebody copies or hashes the database of the member that was to be defragmented; nothing was sent.
 	ErrIsCopied = errors.New("the database is being copied")
 	// ErrRefused: etcd refused the change with a definite answer that none of the others names.
 	ErrRefused = errors.New("etcd refused the change")

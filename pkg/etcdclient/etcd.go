@@ -1,16 +1,11 @@
 package etcdclient
 
 import (
-	"bufio"
 	"context"
 	"crypto/tls"
 	"errors"
-	"fmt"
 	"io"
 	"net"
-	"net/http"
-	"regexp"
-	"strconv"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -280,56 +275,6 @@ func (c *etcdConn) Snapshot(ctx context.Context, to io.Writer) error {
 	}
 	_, err = io.Copy(to, snapshot)
 	return errors.Join(err, snapshot.Close())
-}
-
-// Snapshots counts, in the member's metrics, the calls that have begun and not ended. Nothing else tells.
-func (c *etcdConn) Snapshots(ctx context.Context) (int, error) {
-	config, err := c.credentials()
-	if err != nil {
-		return 0, err
-	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, c.url+"/metrics", nil)
-	if err != nil {
-		return 0, err
-	}
-	transport := &http.Transport{DialContext: func(ctx context.Context, _, address string) (net.Conn, error) { return connect(ctx, address) }, TLSClientConfig: config}
-	defer transport.CloseIdleConnections()
-	answer, err := transport.RoundTrip(request)
-	if err != nil {
-		return 0, err
-	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusOK {
-		return 0, fmt.Errorf("read metrics: %s", answer.Status)
-	}
-	return openSnapshots(answer.Body)
-}
-
-var snapshotCalls = regexp.MustCompile(`^grpc_server_(started|handled)_total\{.*grpc_method="Snapshot".*\} (\d+)$`)
-
-// openSnapshots reads metrics as Prometheus does. Each of them begins with 0 when etcd starts.
-func openSnapshots(metrics io.Reader) (int, error) {
-	open, found := 0, false
-	lines := bufio.NewScanner(metrics)
-	for lines.Scan() {
-		line := snapshotCalls.FindStringSubmatch(lines.Text())
-		if line == nil {
-			continue
-		}
-		calls, err := strconv.Atoi(line[2])
-		if err != nil {
-			return 0, err
-		}
-		if line[1] == "started" {
-			open, found = open+calls, true
-		} else {
-			open -= calls
-		}
-	}
-	if err := lines.Err(); err != nil || !found {
-		return 0, errors.Join(errors.New("the metrics do not tell"), err)
-	}
-	return open, nil
 }
 
 func (c *etcdConn) Defragment(ctx context.Context) error {

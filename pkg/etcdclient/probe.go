@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"sync"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
@@ -23,6 +24,8 @@ type Probe struct {
 	// StatusKnown: the member answered with Status.
 	StatusKnown bool
 	Status      Status
+	// Defragmenting: the member did not serve, and its metrics say that this is why.
+	Defragmenting bool
 	// Corrupt and NoSpace tell whether the member has that alarm; unknown when the alarms could not be read, Corrupt also
 	// when it has an alarm of a kind that is not known.
 	Corrupt, NoSpace facts.Fact
@@ -147,9 +150,20 @@ func (c *Client) probe(ctx context.Context, clusterID uint64, m *Member) Probe {
 		p        = Probe{Member: m.ID}
 		status   Status
 		unknown  error
+		work     Work
 		calls    sync.WaitGroup
 	)
+	reading, answered := context.WithCancel(ctx)
 	calls.Go(func() {
+		// Metrics are costly, so only a member that is late is asked for them.
+		select {
+		case <-reading.Done():
+		case <-time.After(ProbeTimeout / 5):
+			work = c.Work(reading, m.ClientURLs...)
+		}
+	})
+	calls.Go(func() {
+		defer answered()
 		p.Err = explainRead(c.call(ctx, m.ClientURLs, func(ctx context.Context, conn Conn) error {
 			header, err := conn.Read(ctx, !m.Learner)
 			return expect(expected, header, err)
@@ -163,6 +177,7 @@ func (c *Client) probe(ctx context.Context, clusterID uint64, m *Member) Probe {
 		})
 	})
 	calls.Wait()
+	p.Defragmenting = p.Err != nil && work.Defragmenting
 	if unknown == nil {
 		p.StatusKnown, p.Status = true, status
 	}

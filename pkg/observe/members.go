@@ -48,6 +48,19 @@ func (c *conversion) convertMember(from Member, probe Probe, quorumAnswered bool
 	return m
 }
 
+// convertDefragmenting keeps the lock of rule R18.2 when the operator has restarted or given up, or somebody else has asked.
+// Only a kubelet ends a defragmentation that hangs. So without one the member is just unhealthy, and can be replaced.
+func (c *conversion) convertDefragmenting() {
+	for _, p := range c.Etcd.Probes {
+		if !p.Defragmenting {
+			continue
+		}
+		if m := facts.NewView(&c.s).Member(p.Member); m != nil && m.Node != nil && m.Node.Ready.Holds() {
+			c.s.Defragmenting = max(c.s.Defragmenting, m.ID)
+		}
+	}
+}
+
 // health: docs/rules.md, "unhealthy". A probe that failed while no quorum answered either may say more about the operator's
 // network than about the member.
 func health(served facts.Fact, quorumAnswered bool) facts.Health {

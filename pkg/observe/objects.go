@@ -104,6 +104,8 @@ type Probe struct {
 	Error string
 	// CannotServe is True when the member itself answered that it cannot serve (rule R6.1).
 	CannotServe facts.Fact
+	// Defragmenting: that is why it did not serve.
+	Defragmenting bool
 	// Status is nil when the member did not tell it.
 	Status *Status
 	// Corrupt and NoSpace tell whether the member has that alarm.

@@ -37,6 +37,7 @@ func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	c.convertMembers()
 	c.convertNodes()
 	c.claimAddresses()
+	c.convertDefragmenting()
 	c.convertRevisions()
 	c.convertGuards()
 	memory.end(c.s.Members)

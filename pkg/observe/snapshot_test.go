@@ -159,6 +159,19 @@ func node(name, ip string, labels ...string) corev1.Node {
 	return n
 }
 
+func TestAMemberThatDefragmentsHoldsTheLockWhileItsKubeletWorks(t *testing.T) {
+	for ready, holds := range map[corev1.ConditionStatus]bool{corev1.ConditionTrue: true, corev1.ConditionUnknown: false} {
+		etcd := three(facts.False, facts.True, facts.True)
+		etcd.Members[0].PeerURLs, etcd.Probes[0].Defragmenting = []string{"https://10.0.0.9:2380"}, true
+		host := node(etcd.Members[0].Name, "10.0.0.9", "node-role.kubernetes.io/master", "")
+		host.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: ready}}
+		s := convert(Pass{Etcd: etcd, Objects: Objects{Nodes: Listed([]corev1.Node{host}), Machines: Listed[machinev1beta1.Machine](nil), ClusterVersion: clusterVersion()}})
+		if (s.Defragmenting == etcd.Members[0].ID) != holds {
+			t.Errorf("Ready %s: got %s", ready, s.Defragmenting)
+		}
+	}
+}
+
 func TestAnAddressIsNobodysOnlyIfAllListsSaySo(t *testing.T) {
 	const on = configv1.ClusterVersionCapabilityMachineAPI
 	running := Listed([]machinev1beta1.Machine{machine("m", "Running", "elsewhere")})

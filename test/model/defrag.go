@@ -53,6 +53,16 @@ func (w *world) databaseMoves(s *state, i int, out []step) []step {
 	return out
 }
 
+// holdsLock returns the member that the operator has taken, or else one that says that it defragments; -1 for none.
+func (s *state) holdsLock() int {
+	if s.locked != 0 {
+		return int(s.locked) - 1
+	}
+	return slices.IndexFunc(s.slots[:], saysThatItDefragments)
+}
+
+func saysThatItDefragments(c slot) bool { return c.database == defragmenting && c.node && c.ready }
+
 // checkLock keeps rules R18.1 and R18.2.
 func (e *examiner) checkLock(s *state, t *truth, m *step) string {
 	if m.kind == opDefragment {
@@ -63,7 +73,8 @@ func (e *examiner) checkLock(s *state, t *truth, m *step) string {
 			return "R18.1: the leader is defragmented"
 		}
 	}
-	if s.locked == 0 || s.slots[s.locked-1].database < requested {
+	taken := s.locked != 0 && s.slots[s.locked-1].database >= requested
+	if !taken && !slices.ContainsFunc(s.slots[:], saysThatItDefragments) {
 		return ""
 	}
 	switch m.kind {

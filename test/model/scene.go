@@ -107,8 +107,8 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 	}
 	sc.snap.Members, sc.snap.Machines, sc.snap.Nodes = members, machines, nodes
 	sc.snap.NodeStatuses, sc.snap.Guards, sc.snap.Endpoints = statuses, guards, endpoints
-	if s.locked != 0 {
-		sc.snap.Defragmenting = memberID(int(s.locked) - 1)
+	if i := s.holdsLock(); i >= 0 {
+		sc.snap.Defragmenting = memberID(i)
 	}
 	if w.apiServers {
 		sc.drawAPIServers(w, s)

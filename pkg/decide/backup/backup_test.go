@@ -34,6 +34,7 @@ func TestWhenAHostMakesABackup(t *testing.T) {
 		member  Member
 		place   int
 		free    int64
+		away    string
 		want    reason.Reason
 	}{
 		"there is none yet":                                        {want: reason.BackupDue},
@@ -43,6 +44,8 @@ func TestWhenAHostMakesABackup(t *testing.T) {
 		"the member's turn has not come":                           {now: 20*time.Minute - 1, place: 1, backups: []Backup{ago(40 * time.Minute)}, want: reason.BackupsCurrent},
 		"the member's turn has come":                               {now: 20 * time.Minute, place: 1, backups: []Backup{ago(time.Minute)}, want: reason.BackupDue},
 		"the only one is of the future, since the clock was wrong": {backups: []Backup{ago(-365 * 24 * time.Hour)}, want: reason.BackupDue},
+		"another member defragments":                               {now: 30*time.Minute - 1, away: "b", want: reason.WaitingForDefragmentation},
+		"it still does after half an hour":                         {now: 30 * time.Minute, away: "b", want: reason.BackupDue},
 		"etcd does not run":                                        {member: Member{Runs: facts.False}, want: reason.BackupOfStoppedMember},
 		"it is not known whether etcd runs":                        {member: Member{Current: facts.True, Corrupt: facts.False}, want: reason.BackupOfStoppedMember},
 		"the member is cut off":                                    {member: Member{Runs: facts.True, Current: facts.False}, want: reason.BackupOfLateMember},
@@ -52,7 +55,7 @@ func TestWhenAHostMakesABackup(t *testing.T) {
 		"less than two sizes of the database would stay free":      {free: 3*gib - 1, want: reason.BackupWaitsForRoom},
 		"two sizes of the database would stay free":                {free: 3 * gib, want: reason.BackupDue},
 	} {
-		s := Situation{Now: noon.Add(test.now), Backups: test.backups, Member: test.member, Place: test.place, Members: 3, Database: gib, Disk: Disk{Bytes: 100 * gib, Free: test.free}}
+		s := Situation{Now: noon.Add(test.now), Backups: test.backups, Member: test.member, Place: test.place, Members: 3, Defragmenting: test.away, Database: gib, Disk: Disk{Bytes: 100 * gib, Free: test.free}}
 		if test.member == (Member{}) {
 			s.Member = well
 		} else {

@@ -54,6 +54,8 @@ type Situation struct {
 	Disk           Disk
 	// Database is the size of the database in bytes.
 	Database int64
+	// Defragmenting is the name of a member that does; empty for none.
+	Defragmenting string
 }
 
 // Decide returns BackupDue if the host makes a backup now, or else why it makes none.
@@ -66,6 +68,10 @@ func Decide(s Situation) reason.Finding {
 	}
 	if need := (1 + Free) * s.Database; s.Disk.Free < need {
 		return reason.Finding{Reason: reason.BackupWaitsForRoom, Have: mebibytes(s.Disk.Free), Need: mebibytes(need) + 1}
+	}
+	// A defragmentation that hangs must not cost the backup (rules R18.1, R16.1).
+	if s.Defragmenting != "" && s.Now.Sub(s.turn(Every)) < Every/2 {
+		return reason.Finding{Reason: reason.WaitingForDefragmentation, Subject: "the backup", Other: s.Defragmenting}
 	}
 	return reason.Finding{Reason: reason.BackupDue}
 }

@@ -90,8 +90,8 @@ type Snapshot struct {
 	PlannedInstall NodeName
 	// PlannedDefragmentation is the same for the decision about defragmentations (rule R18.1).
 	PlannedDefragmentation NodeName
-	// Defragmenting is the member that this operator defragments, or did when the pass began; 0 for none. It does not answer
-	// meanwhile, so nothing else may take a member away (rule R18.2).
+	// Defragmenting is the member that says that it defragments, or that this operator has taken for that; 0 for none. It does
+	// not answer meanwhile, so nothing else may take a member away (rule R18.2).
 	Defragmenting MemberID
 	// MayDefragment tells whether people let the operator defragment.
 	MayDefragment Fact

@@ -544,7 +544,27 @@ func defragmented(s *suite) {
 	s.takeSent()
 	s.want(etcdclient.ErrIsCopied, defragment)
 	s.wantNothingSent()
+	// Somebody else does not look first, and then gives up.
+	careless, err := s.Dial(list.Find(subject).ClientURLs, s.TLS().Load)
+	if err != nil {
+		s.Fatal(err)
+	}
+	defer careless.Close()
+	ctx, cancel := context.WithTimeout(s.Context(), 2*time.Second)
+	defer cancel()
+	if careless.Defragment(ctx) == nil {
+		s.Error("a defragmentation does not wait for a copy")
+	}
+	if p := s.probes(list); !p[subject].Defragmenting || p[other].Defragmenting {
+		s.Errorf("it is not known who defragments: %+v", p)
+	}
 	end()
+	s.eventually("both have ended", func() error {
+		if work, err := careless.Work(s.Context()); err != nil || work != (etcdclient.Work{}) {
+			return fmt.Errorf("%+v, %w", work, err)
+		}
+		return nil
+	})
 	s.eventually("it is defragmented", defragment)
 	if a, b := freeOf(subject), freeOf(other); a > free/8 || b < free {
 		s.Errorf("got %d bytes of free space, and %d in the other", a, b)

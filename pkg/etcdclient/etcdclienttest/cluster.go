@@ -94,6 +94,8 @@ type node struct {
 	// free is how much of its database is free space, copies how many are being made of it.
 	free   int64
 	copies int
+	// defragmenting: a defragmentation waits for the copies.
+	defragmenting bool
 	// damage is what its data differ in from those of the others.
 	damage uint32
 }
@@ -264,7 +266,12 @@ func (c *Cluster) Delete(t testing.TB, free int64) {
 func (c *Cluster) Copy(t testing.TB, id facts.MemberID) (end func()) {
 	t.Helper()
 	c.alter(t, id, func(n *node) { n.copies++ })
-	return func() { c.alter(t, id, func(n *node) { n.copies-- }) }
+	return func() {
+		c.alter(t, id, func(n *node) {
+			n.copies--
+			n.defragmenting = n.defragmenting && n.copies > 0
+		})
+	}
 }
 
 // Damage changes a value that Write has written, in the database of one member and behind its back.

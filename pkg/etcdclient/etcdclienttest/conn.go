@@ -58,6 +58,16 @@ func (c *conn) Close() error {
 // serve runs a request at the connected node. step is called with the lock held, at once and after every change, until
 // it is done. A paused process takes no step.
 func (c *conn) serve(ctx context.Context, step func(n *node) (done bool, err error)) error {
+	return c.reach(ctx, func(n *node) (bool, error) {
+		if n.defragmenting {
+			return false, nil
+		}
+		return step(n)
+	})
+}
+
+// reach is serve for what needs no database.
+func (c *conn) reach(ctx context.Context, step func(n *node) (done bool, err error)) error {
 	if err := c.connect(ctx); err != nil {
 		return err
 	}
@@ -321,20 +331,19 @@ func (c *conn) Snapshot(context.Context, io.Writer) error {
 	return status.Error(codes.Unimplemented, "a fake has no database")
 }
 
-func (c *conn) Snapshots(ctx context.Context) (int, error) {
-	var copies int
-	err := c.serve(ctx, func(n *node) (bool, error) {
-		copies = n.copies
+func (c *conn) Work(ctx context.Context) (work etcdclient.Work, err error) {
+	err = c.reach(ctx, func(n *node) (bool, error) {
+		work = etcdclient.Work{Reading: n.copies > 0, Defragmenting: n.defragmenting}
 		return true, nil
 	})
-	return copies, err
+	return work, err
 }
 
-// Defragment ends at once: a fake has no database to write.
+// Defragment takes as long as the database is copied: a fake has none to write.
 func (c *conn) Defragment(ctx context.Context) error {
 	return c.serve(ctx, func(n *node) (bool, error) {
-		n.free = 0
-		return true, nil
+		n.free, n.defragmenting = 0, n.copies > 0
+		return !n.defragmenting, nil
 	})
 }
 

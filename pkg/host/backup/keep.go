@@ -150,7 +150,7 @@ func drop(folder string, names []string) error {
 func TakeForSchedule(ctx context.Context, c Config, folder string, most int, bytes int64) (Backup, error) {
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS})
 	defer client.Close()
-	return c.takeForSchedule(ctx, c.ask(ctx, client), folder, most, bytes)
+	return c.takeForSchedule(ctx, c.askPatiently(ctx, client), folder, most, bytes)
 }
 
 func (c Config) takeForSchedule(ctx context.Context, from source, folder string, most int, bytes int64) (Backup, error) {
@@ -177,7 +177,8 @@ func (c Config) situation(from source, folder string, backups []decide.Backup) (
 	}
 	return decide.Situation{
 		Now: c.Now(), Backups: backups, Member: from.Member, Place: from.place, Members: from.voters, Database: from.database,
-		Disk: decide.Disk{Bytes: int64(space.Blocks) * space.Bsize, Free: int64(space.Bavail) * space.Bsize},
+		Defragmenting: from.defragmenting,
+		Disk:          decide.Disk{Bytes: int64(space.Blocks) * space.Bsize, Free: int64(space.Bavail) * space.Bsize},
 	}, nil
 }
 

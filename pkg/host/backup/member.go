@@ -31,6 +31,8 @@ type source struct {
 	// place is its place among all voters.
 	place, voters int
 	copy          func(ctx context.Context, to io.Writer) error
+	// defragmenting is the name of a member that does; empty for none.
+	defragmenting string
 	// allHealthy tells whether every member is a healthy voter.
 	allHealthy func(ctx context.Context) facts.Fact
 }
@@ -62,12 +64,26 @@ func (c Config) ask(ctx context.Context, client *etcdclient.Client) source {
 			}
 		}
 	}
-	own := *self
-	own.ClientURLs = []string{c.Endpoint}
-	if probes, err := client.Probe(ctx, etcdclient.MemberList{ClusterID: list.ClusterID, Members: []etcdclient.Member{own}}); err == nil {
-		s.Corrupt = probes[0].Corrupt
+	self.ClientURLs = []string{c.Endpoint}
+	probes, _ := client.Probe(ctx, list)
+	for i, p := range probes {
+		if p.Member == self.ID {
+			s.Corrupt = p.Corrupt
+		}
+		if p.Defragmenting {
+			s.defragmenting = list.Members[i].Name
+		}
 	}
 	return s
+}
+
+// askPatiently is ask for a backup that nobody tries again. It waits while the member defragments.
+func (c Config) askPatiently(ctx context.Context, client *etcdclient.Client) source {
+	for client.Work(ctx, c.Endpoint).Defragmenting {
+		fmt.Fprintln(c.Log, "waiting for etcd, which defragments its database")
+		time.Sleep(etcdclient.ProbeTimeout)
+	}
+	return c.ask(ctx, client)
 }
 
 // errSilent: the database is in use, so its file cannot be copied.
@@ -78,7 +94,7 @@ var errSilent = errors.New("etcd runs, but does not answer")
 func (c Config) findSource(ctx context.Context, client *etcdclient.Client) (source, error) {
 	const pause, longest = 2 * time.Second, time.Minute
 	for waited := time.Duration(0); ; waited += pause {
-		from := c.ask(ctx, client)
+		from := c.askPatiently(ctx, client)
 		if from.silence == nil {
 			return from, nil
 		}

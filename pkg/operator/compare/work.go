@@ -134,7 +134,7 @@ func (w *Work) begin(p *pass.Pass) bool {
 	needed := waits || upToDate && (w.due || w.deviation != "" || p.Upgrading())
 	idle := upToDate && len(healthyVoters(s)) > 1 && p.Membership.Busy().Reason == "" && p.Defrag.Hold == ""
 	wanted := (needed || idle && w.clock.Now().After(w.routineAt)) && !w.stillCounts(s)
-	if w.busy || !wanted || s.Defragmenting != 0 || w.clock.Now().Before(w.retryAt) {
+	if w.busy || !wanted || p.Defrag.Reason == reason.Defragmenting || w.clock.Now().Before(w.retryAt) {
 		return false
 	}
 	w.busy, w.due, w.routine = true, waits, !needed

@@ -18,6 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -112,6 +113,11 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass) error {
 	if !c.work.begin(d.Member, p.Snapshot.ObservedAt) {
 		return pass.Outdated("another member is defragmented")
 	}
+	if c.isAnyRead(ctx, p) {
+		c.waitForBackup(d.Subject)
+		c.Source.AskForPass()
+		return nil
+	}
 	if err := c.confirm(ctx, p); err != nil {
 		c.work.leave()
 		return err
@@ -127,6 +133,15 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass) error {
 	return nil
 }
 
+// isAnyRead reports whether a backup or a comparison keeps a disk busy. While one voter is away, each write waits for the others.
+func (c *controller) isAnyRead(ctx context.Context, p *pass.Pass) bool {
+	return slices.ContainsFunc(p.Etcd.Members, func(m observe.Member) bool { return c.etcd.Work(ctx, m.ClientURLs...).Reading })
+}
+
+func (c *controller) waitForBackup(member string) {
+	c.work.stop(reason.Finding{Reason: reason.DefragmentationWaitsForBackup, Subject: member}, shortPause)
+}
+
 func (c *controller) defragment(ctx context.Context, change etcdclient.Change, m *facts.HostedMember) {
 	defer c.Source.AskForPass()
 	ctx, cancel := context.WithTimeout(ctx, patience+time.Duration(m.DatabaseBytes/bytesPerSecond)*time.Second)
@@ -139,7 +154,7 @@ func (c *controller) defragment(ctx context.Context, change etcdclient.Change, m
 		c.work.end()
 		c.Recorder.Event(eventSuccess, fmt.Sprintf("%s was defragmented in %s", m.Label(), c.Clock.Since(began).Round(time.Millisecond)))
 	case errors.Is(err, etcdclient.ErrIsCopied):
-		c.work.stop(reason.Finding{Reason: reason.DefragmentationWaitsForBackup, Subject: m.Label()}, shortPause)
+		c.waitForBackup(m.Label())
 	case errors.Is(err, etcdclient.ErrSetChanged):
 		c.work.leave()
 	default:

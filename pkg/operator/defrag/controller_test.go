@@ -23,6 +23,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass/passtest"
 )
@@ -63,9 +64,9 @@ func (c conn) Defragment(ctx context.Context) error {
 	return errors.Join(err, c.Conn.Defragment(ctx))
 }
 
-func (c conn) Snapshots(ctx context.Context) (int, error) {
-	copies, err := c.Conn.Snapshots(ctx)
-	return copies, errors.Join(err, c.scene.metrics)
+func (c conn) Work(ctx context.Context) (etcdclient.Work, error) {
+	work, err := c.Conn.Work(ctx)
+	return work, errors.Join(err, c.scene.metrics)
 }
 
 func (s *scene) switchOff() {
@@ -123,7 +124,9 @@ func (s *scene) pass() {
 	seen := factstest.New()
 	seen.ObservedAt, seen.ClusterID, seen.Leader = at, list.ClusterID, probes[0].Status.Leader
 	seen.Budget.MinAvailable, seen.Budget.DisruptionsAllowed = 4, 0
+	var etcd observe.Etcd
 	for i, m := range list.Members {
+		etcd.Members = append(etcd.Members, observe.Member{ID: m.ID, ClientURLs: m.ClientURLs})
 		of := &seen.Members[i]
 		of.ID, of.PeerURLs, of.DatabaseBytes = m.ID, m.PeerURLs, probes[i].Status.DatabaseBytes
 		of.Name, seen.Nodes[i].Name, seen.Guards[i].Node, seen.NodeStatuses[i].Node = m.Name, facts.NodeName(m.Name), facts.NodeName(m.Name), facts.NodeName(m.Name)
@@ -131,7 +134,7 @@ func (s *scene) pass() {
 		of.Fragmented = facts.Known(facts.IsFragmented(of.DatabaseBytes, probes[i].Status.DatabaseUsed))
 	}
 	s.work.AddFacts(&seen)
-	s.source.Publish(pass.Pass{Decisions: decide.About(seen), Endpoints: s.etcd.Endpoints()})
+	s.source.Publish(pass.Pass{Decisions: decide.About(seen), Etcd: etcd, Endpoints: s.etcd.Endpoints()})
 	if err := s.act(s.Context(), s.context); err != nil {
 		s.Error(err)
 	}
@@ -217,10 +220,14 @@ func TestDefragmentation(t *testing.T) {
 		}
 		s.condition("Degraded", operatorv1.ConditionFalse, "")
 	})
-	run(t, "a member that is being copied is left alone", func(s *scene) {
-		for _, m := range s.list().Members {
-			defer s.etcd.Copy(s.T, m.ID)()
+	run(t, "a new process keeps what a member says of its defragmentation", func(s *scene) {
+		seen := facts.Snapshot{Defragmenting: 1}
+		if s.work.AddFacts(&seen); seen.Defragmenting != 1 {
+			s.Error("the lock is lost")
 		}
+	})
+	run(t, "D2 not beside the backup of another member", func(s *scene) {
+		defer s.etcd.Copy(s.T, s.leader())()
 		for range 3 {
 			s.pass()
 		}

@@ -17,8 +17,8 @@ const (
 	shortPause = time.Minute
 )
 
-// Work is what this process remembers of its defragmentations. If it ends during one, its successor finds a member that does not
-// answer, and waits for that. Several goroutines may use it.
+// Work is what this process remembers of its defragmentations. If it ends during one, its successor learns of it from the
+// member. Several goroutines may use it.
 type Work struct {
 	clock clock.PassiveClock
 
@@ -43,7 +43,7 @@ func (w *Work) AddFacts(s *facts.Snapshot) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	s.MayDefragment = w.allowed
-	if w.concerns(s.ObservedAt) {
+	if w.member != 0 && w.concerns(s.ObservedAt) {
 		s.Defragmenting = w.member
 	}
 	for i := range s.Members {

@@ -6,16 +6,19 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
@@ -207,6 +210,51 @@ func TestABackupWaitsForAnEtcdThatIsEnding(t *testing.T) {
 	}, t.TempDir())
 	if err != nil || made.Manifest.Keys != 10 {
 		t.Errorf("got %+v, %v", made.Manifest, err)
+	}
+}
+
+// D2: an open copy makes the defragmentation last.
+func TestBackupsWaitForADefragmentation(t *testing.T) {
+	c := start(t, etcdclienttest.Spec{Voters: 3})
+	c.Delete(t, 8<<20)
+	var followers []facts.MemberID
+	for _, h := range c.hosts {
+		c.eventually(t, "it knows who leads", func(client *etcdclient.Client) error {
+			header, status, err := client.Status(t.Context(), h.url(clientPort))
+			if err == nil && status.Leader != header.Member {
+				followers = append(followers, header.Member)
+			}
+			return err
+		})
+	}
+	h, other := c.host(t, followers[0]), c.host(t, followers[1])
+	end := sync.OnceFunc(c.Copy(t, followers[0]))
+	defer end()
+	_ = c.at(t, h, func(conn *grpc.ClientConn) error {
+		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
+		defer cancel()
+		_, err := pb.NewMaintenanceClient(conn).Defragment(ctx, &pb.DefragmentRequest{})
+		return err
+	})
+	config := func(h *host, log io.Writer, afterALine func()) backup.Config {
+		return backup.Config{
+			Endpoint: h.url(clientPort), TLS: c.TLS(), DataDirectory: h.data(), Kubernetes: t.TempDir(),
+			Now: time.Now, Log: &killer{Writer: log, lines: 1, kill: afterALine},
+		}
+	}
+	// One of these times is in the half hour after the host's turn.
+	var said strings.Builder
+	for _, minute := range []int{5, 35} {
+		ctx, stop := context.WithTimeout(t.Context(), time.Minute)
+		hourly := config(other, &said, stop)
+		hourly.Now = func() time.Time { return time.Date(2026, 1, 1, 0, minute, 0, 0, time.UTC) }
+		backup.Keep(ctx, hourly, t.TempDir())
+	}
+	if strings.Count(said.String(), "the backup waits while") != 1 {
+		t.Errorf("the hourly job of another host says:\n%s", &said)
+	}
+	if _, err := backup.Take(t.Context(), config(h, t.Output(), end), t.TempDir()); err != nil {
+		t.Errorf("a requested backup of that member: %v", err)
 	}
 }
 

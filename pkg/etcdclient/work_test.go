@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestOpenSnapshots(t *testing.T) {
+func TestWorkIsReadFromMetrics(t *testing.T) {
 	const other = `grpc_server_started_total{grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"} 9` + "\n"
 	started := func(n int) string {
 		return fmt.Sprintf(`grpc_server_started_total{grpc_method="Snapshot",grpc_service="etcdserverpb.Maintenance",grpc_type="server_stream"} %d`+"\n", n)
@@ -16,18 +16,20 @@ func TestOpenSnapshots(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		metrics string
-		want    int
+		want    Work
 		fails   bool
 	}{
 		"none since etcd started":           {metrics: other + started(0) + handled("OK", 0)},
 		"all have ended, one with an error": {metrics: handled("OK", 2) + handled("Canceled", 1) + other + started(3)},
-		"one goes on":                       {metrics: started(3) + handled("OK", 2), want: 1},
+		"one goes on":                       {metrics: started(3) + handled("OK", 2), want: Work{Reading: true}},
+		"a comparison":                      {metrics: strings.ReplaceAll(started(1), "Snapshot", "HashKV"), want: Work{Reading: true}},
+		"a defragmentation":                 {metrics: strings.ReplaceAll(started(1), "Snapshot", "Defragment"), want: Work{Defragmenting: true}},
 		"the metrics do not tell":           {metrics: other, fails: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := openSnapshots(strings.NewReader(test.metrics))
+			got, err := readWork(strings.NewReader(test.metrics))
 			if got != test.want || (err != nil) != test.fails {
-				t.Errorf("got %d, %v", got, err)
+				t.Errorf("got %+v, %v", got, err)
 			}
 		})
 	}
