@@ -655,3 +655,7 @@ tests:
   - expr: last_over_time(ALERTS{alertname="etcdMembersDown"}[1d])
     eval_time: 1h
     exp_samples: []
+  # Record this on a quiet machine: round trips in the lab tell how busy it is.
+  - expr: last_over_time(ALERTS{alertstate="firing",alertname="etcdMemberCommunicationSlow"}[1d])
+    eval_time: 1h
+    exp_samples: []
