@@ -54,7 +54,7 @@ var (
 	// ErrBadTransferee: leadership cannot go to that member; it is a learner or no member.
 	ErrBadTransferee = errors.New("leadership cannot move to this member")
 	// ErrIsCopied: somebody copies or hashes the database of the member that was to be defragmented; nothing was sent.
-	ErrIsCopied = errors.New("the database is being copied")
+	ErrIsCopied = errors.New("a backup or a comparison reads the database; end it if it hangs")
 	// ErrRefused: etcd refused the change with a definite answer that none of the others names.
 	ErrRefused = errors.New("etcd refused the change")
 	// ErrOutcomeUnknown: the change was sent and there is no definite answer. It may have been made, or may still be

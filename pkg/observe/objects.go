@@ -104,7 +104,7 @@ type Probe struct {
 	Error string
 	// CannotServe is True when the member itself answered that it cannot serve (rule R6.1).
 	CannotServe facts.Fact
-	// Defragmenting: that is why it did not serve.
+	// Defragmenting: the member did not serve, and reports that it defragments.
 	Defragmenting bool
 	// Status is nil when the member did not tell it.
 	Status *Status

@@ -19,8 +19,8 @@ steps:
       mkfifo copy.part
       etcdctl snapshot save copy 3<>copy.part >/dev/null 2>&1 &
       echo $$! >copy.pid
-      sleep 2
-      ! etcdctl defrag --command-timeout 2s
+      head -c 1 copy.part >/dev/null
+      ! etcdctl defrag --command-timeout 5s
     within: 2m
 - operator: {do: kill}
 - edit:

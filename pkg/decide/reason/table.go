@@ -825,7 +825,7 @@ var Entries = []Entry{
 		Unblock: "nothing: the disruption budget is being closed", DegradedAfter: 10 * time.Minute},
 	{Reason: DefragmentationWaitsForBackup, Rule: R18_1, Group: "Defragmentation",
 		Message: "{subject} is defragmented when no backup or comparison reads a database",
-		Unblock: "nothing: both end by themselves"},
+		Unblock: "nothing: the operator waits for half an hour at most"},
 	{Reason: WaitingForDefragmentation, Rule: R18_2, Group: "Defragmentation",
 		Message: "{subject} waits while {other} is defragmented",
 		Unblock: "nothing"},

@@ -550,14 +550,17 @@ func defragmented(s *suite) {
 		s.Fatal(err)
 	}
 	defer careless.Close()
-	ctx, cancel := context.WithTimeout(s.Context(), 2*time.Second)
-	defer cancel()
-	if careless.Defragment(ctx) == nil {
-		s.Error("a defragmentation does not wait for a copy")
-	}
-	if p := s.probes(list); !p[subject].Defragmenting || p[other].Defragmenting {
-		s.Errorf("it is not known who defragments: %+v", p)
-	}
+	s.eventually("it is known who defragments", func() error {
+		ctx, cancel := context.WithTimeout(s.Context(), 2*time.Second)
+		defer cancel()
+		if careless.Defragment(ctx) == nil {
+			s.Error("a defragmentation does not wait for a copy")
+		}
+		if p := s.probes(list); !p[subject].Defragmenting || p[other].Defragmenting {
+			return fmt.Errorf("%+v", p)
+		}
+		return nil
+	})
 	end()
 	s.eventually("both have ended", func() error {
 		if work, err := careless.Work(s.Context()); err != nil || work != (etcdclient.Work{}) {

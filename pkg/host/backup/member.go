@@ -79,11 +79,16 @@ func (c Config) ask(ctx context.Context, client *etcdclient.Client) source {
 
 // askPatiently is ask for a backup that nobody tries again. It waits while the member defragments.
 func (c Config) askPatiently(ctx context.Context, client *etcdclient.Client) source {
-	for client.Work(ctx, c.Endpoint).Defragmenting {
-		fmt.Fprintln(c.Log, "waiting for etcd, which defragments its database")
-		time.Sleep(etcdclient.ProbeTimeout)
+	from := c.ask(ctx, client)
+	if from.silence == nil || !client.Work(ctx, c.Endpoint).Defragmenting {
+		return from
 	}
-	return c.ask(ctx, client)
+	fmt.Fprintf(c.Log, "etcd defragments its database; waiting for %s at most\n", patience)
+	for began := time.Now(); !from.Current.Holds() && ctx.Err() == nil && time.Since(began) < patience; {
+		time.Sleep(time.Second)
+		from = c.ask(ctx, client)
+	}
+	return from
 }
 
 // errSilent: the database is in use, so its file cannot be copied.

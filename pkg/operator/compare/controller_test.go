@@ -279,7 +279,7 @@ func TestVotersAreComparedOnceADay(t *testing.T) {
 		s.away = -1
 		after(s, 0, 3)
 	})
-	run(t, "a failure is tried again in an hour, and degrades nothing", func(s *scene) {
+	run(t, "one failure is tried again in an hour, and is not Degraded", func(s *scene) {
 		s.etcd.Pause(s.T, s.member(1))
 		after(s, 2*time.Hour, 0)
 		after(s, 5*time.Minute, 0)
@@ -297,6 +297,14 @@ func TestVotersAreComparedOnceADay(t *testing.T) {
 		s.degraded(reason.DailyComparisonFailed, "master-1")
 		s.etcd.Resume(s.T, s.member(1))
 		after(s, time.Hour, 3)
+		s.degraded("AsExpected", "")
+	})
+	run(t, "one failure and then a day without a voter is not Degraded", func(s *scene) {
+		s.etcd.Pause(s.T, s.member(1))
+		after(s, 2*time.Hour, 0)
+		after(s, 5*time.Minute, 0)
+		s.away = 1
+		after(s, 25*time.Hour, 0)
 		s.degraded("AsExpected", "")
 	})
 	run(t, "a difference outlasts a comparison that fails", func(s *scene) {

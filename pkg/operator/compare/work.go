@@ -133,8 +133,12 @@ func (w *Work) begin(p *pass.Pass) bool {
 	upToDate := rollout.VotersUpToDate(facts.NewView(s))
 	needed := waits || upToDate && (w.due || w.deviation != "" || p.Upgrading())
 	idle := upToDate && len(healthyVoters(s)) > 1 && p.Membership.Busy().Reason == "" && p.Defrag.Hold == ""
+	if (needed || !idle) && !w.busy && w.failure.Reason == reason.DailyComparisonFailed {
+		// Nobody tries that one again now.
+		w.failure = reason.Finding{}
+	}
 	wanted := (needed || idle && w.clock.Now().After(w.routineAt)) && !w.stillCounts(s)
-	if w.busy || !wanted || p.Defrag.Reason == reason.Defragmenting || w.clock.Now().Before(w.retryAt) {
+	if w.busy || !wanted || s.Defragmenting != 0 || p.Defrag.Reason == reason.Defragmenting || w.clock.Now().Before(w.retryAt) {
 		return false
 	}
 	w.busy, w.due, w.routine = true, waits, !needed

@@ -113,7 +113,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass) error {
 	if !c.work.begin(d.Member, p.Snapshot.ObservedAt) {
 		return pass.Outdated("another member is defragmented")
 	}
-	if c.isAnyRead(ctx, p) {
+	if c.isAnyRead(ctx, p) && c.work.mayWait() {
 		c.waitForBackup(d.Subject)
 		c.Source.AskForPass()
 		return nil
@@ -153,7 +153,7 @@ func (c *controller) defragment(ctx context.Context, change etcdclient.Change, m
 	case err == nil:
 		c.work.end()
 		c.Recorder.Event(eventSuccess, fmt.Sprintf("%s was defragmented in %s", m.Label(), c.Clock.Since(began).Round(time.Millisecond)))
-	case errors.Is(err, etcdclient.ErrIsCopied):
+	case errors.Is(err, etcdclient.ErrIsCopied) && c.work.mayWait():
 		c.waitForBackup(m.Label())
 	case errors.Is(err, etcdclient.ErrSetChanged):
 		c.work.leave()

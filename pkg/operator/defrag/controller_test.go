@@ -221,10 +221,35 @@ func TestDefragmentation(t *testing.T) {
 		s.condition("Degraded", operatorv1.ConditionFalse, "")
 	})
 	run(t, "a new process keeps what a member says of its defragmentation", func(s *scene) {
-		seen := facts.Snapshot{Defragmenting: 1}
-		if s.work.AddFacts(&seen); seen.Defragmenting != 1 {
-			s.Error("the lock is lost")
+		for _, look := range []struct {
+			name       string
+			after      time.Duration
+			health     facts.Health
+			says, want facts.MemberID
+		}{
+			{"it says so", 0, facts.Unhealthy, 1, 1},
+			{"its metrics come too late", believed, facts.Unhealthy, 0, 1},
+			{"it has died", time.Second, facts.Unhealthy, 0, 0},
+			{"it says so again", 0, facts.Unhealthy, 1, 1},
+			{"it is done", 0, facts.Healthy, 0, 0},
+		} {
+			time.Sleep(look.after)
+			seen := factstest.New()
+			seen.Members = seen.Members[:1]
+			seen.Members[0].ID, seen.Members[0].Health, seen.Defragmenting = 1, look.health, look.says
+			if s.work.AddFacts(&seen); seen.Defragmenting != look.want {
+				s.Errorf("%s: got %s", look.name, seen.Defragmenting)
+			}
 		}
+	})
+	run(t, "a copy that hangs delays the others, and is a failure of its own member", func(s *scene) {
+		defer s.etcd.Copy(s.T, s.leader())()
+		for range 4 * mostWaits {
+			s.pass()
+			time.Sleep(shortPause)
+		}
+		s.events(eventAttempt, eventSuccess, eventAttempt, eventSuccess, eventAttempt, eventFailed)
+		s.condition("Degraded", operatorv1.ConditionTrue, reason.DefragmentationFailed)
 	})
 	run(t, "D2 not beside the backup of another member", func(s *scene) {
 		defer s.etcd.Copy(s.T, s.leader())()

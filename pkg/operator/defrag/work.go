@@ -1,6 +1,7 @@
 package defrag
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -15,6 +16,11 @@ const (
 	// was in the way it is shorter.
 	pause      = time.Hour
 	shortPause = time.Minute
+	// mostWaits is how many short pauses in a row a backup may cause. A copy that takes longer hangs.
+	mostWaits = 30
+	// believed is how long a silent member counts as defragmenting after it last said so. Its metrics may come too late once,
+	// and it has to catch up afterwards.
+	believed = 2 * time.Minute
 )
 
 // Work is what this process remembers of its defragmentations. If it ends during one, its successor learns of it from the
@@ -31,6 +37,11 @@ type Work struct {
 	problem reason.Finding
 	stopped time.Time
 	allowed facts.Fact
+	// waits counts those for a backup since the last defragmentation.
+	waits int
+	// reported is the member that last said that it defragments, and has not been healthy since.
+	reported   facts.MemberID
+	reportedAt time.Time
 }
 
 // NewWork returns what a process knows that has just started.
@@ -43,6 +54,12 @@ func (w *Work) AddFacts(s *facts.Snapshot) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	s.MayDefragment = w.allowed
+	if s.Defragmenting != 0 {
+		w.reported, w.reportedAt = s.Defragmenting, w.clock.Now()
+	} else if w.clock.Since(w.reportedAt) > believed || slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.ID == w.reported && m.IsHealthy() }) {
+		w.reported = 0
+	}
+	s.Defragmenting = w.reported
 	if w.member != 0 && w.concerns(s.ObservedAt) {
 		s.Defragmenting = w.member
 	}
@@ -78,7 +95,15 @@ func (w *Work) end() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.ended = w.clock.Now()
-	w.rests[w.member] = w.ended.Add(pause)
+	w.rests[w.member], w.waits = w.ended.Add(pause), 0
+}
+
+// mayWait counts a wait for a backup, and reports whether it is still worth while.
+func (w *Work) mayWait() bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.waits++
+	return w.waits <= mostWaits
 }
 
 // stop gives back a member, and leaves all alone for some time.

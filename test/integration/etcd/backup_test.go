@@ -221,20 +221,29 @@ func TestBackupsWaitForADefragmentation(t *testing.T) {
 	for _, h := range c.hosts {
 		c.eventually(t, "it knows who leads", func(client *etcdclient.Client) error {
 			header, status, err := client.Status(t.Context(), h.url(clientPort))
-			if err == nil && status.Leader != header.Member {
+			if err != nil || status.Leader == 0 {
+				return errors.Join(errors.New("no leader"), err)
+			}
+			if status.Leader != header.Member {
 				followers = append(followers, header.Member)
 			}
-			return err
+			return nil
 		})
 	}
 	h, other := c.host(t, followers[0]), c.host(t, followers[1])
 	end := sync.OnceFunc(c.Copy(t, followers[0]))
 	defer end()
-	_ = c.at(t, h, func(conn *grpc.ClientConn) error {
-		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
-		defer cancel()
-		_, err := pb.NewMaintenanceClient(conn).Defragment(ctx, &pb.DefragmentRequest{})
-		return err
+	c.eventually(t, "it defragments", func(client *etcdclient.Client) error {
+		err := c.at(t, h, func(conn *grpc.ClientConn) error {
+			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
+			defer cancel()
+			_, err := pb.NewMaintenanceClient(conn).Defragment(ctx, &pb.DefragmentRequest{})
+			return err
+		})
+		if client.Work(t.Context(), h.url(clientPort)).Defragmenting {
+			return nil
+		}
+		return errors.Join(errors.New("not yet"), err)
 	})
 	config := func(h *host, log io.Writer, afterALine func()) backup.Config {
 		return backup.Config{
