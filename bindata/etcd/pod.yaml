@@ -118,12 +118,12 @@ spec:
       periodSeconds: 2
       timeoutSeconds: 5
       failureThreshold: 3
-    # etcd answers nothing while it reads a large database. To kill it then would make it begin again.
+    # etcd answers nothing while it reads or defragments a large database. To kill it then would make it begin again.
     livenessProbe:
       httpGet: {host: 127.0.0.1, port: 9977, path: /livez}
       periodSeconds: 10
       timeoutSeconds: 10
-      failureThreshold: 60
+      failureThreshold: 90
     securityContext:
       seLinuxOptions: {type: spc_t}
       runAsUser: 0
