@@ -18,7 +18,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
-const validity = 72 * time.Hour
+// Validity is how long certificates live: longer than any test lets its clock run.
+const Validity = 72 * time.Hour
 
 // Authority issues certificates for one test.
 type Authority struct {
@@ -38,12 +39,12 @@ func NewAuthority(t testing.TB) *Authority {
 	return NewAuthorityAt(t, time.Now())
 }
 
-// NewAuthorityAt makes one whose certificates are valid for a day from some time on.
+// NewAuthorityAt makes one whose certificates are valid from some time on.
 func NewAuthorityAt(t testing.TB, now time.Time) *Authority {
 	t.Helper()
 	template := &x509.Certificate{
 		SerialNumber: serial(t), Subject: pkix.Name{CommonName: "etcd-signer"},
-		NotBefore: now.Add(-time.Minute), NotAfter: now.Add(validity),
+		NotBefore: now.Add(-time.Minute), NotAfter: now.Add(Validity),
 		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
 	}
 	key := newKey(t)
@@ -68,7 +69,7 @@ func (a *Authority) Issue(t testing.TB, name string, addresses ...net.IP) Pair {
 	t.Helper()
 	template := &x509.Certificate{
 		SerialNumber: serial(t), Subject: pkix.Name{CommonName: name},
-		NotBefore: a.now.Add(-time.Minute), NotAfter: a.now.Add(validity),
+		NotBefore: a.now.Add(-time.Minute), NotAfter: a.now.Add(Validity),
 		KeyUsage: x509.KeyUsageDigitalSignature, IPAddresses: addresses,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth, x509.ExtKeyUsageServerAuth},
 	}

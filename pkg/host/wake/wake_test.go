@@ -39,14 +39,14 @@ type host struct {
 	now       time.Time
 }
 
-// newCluster returns hosts on the day after their certificates expired. Those for tests live for a day.
+// newCluster returns hosts on the day after their certificates expired.
 func newCluster(t *testing.T, size int) []*host {
 	authority := etcdclienttest.NewAuthority(t)
 	client := authority.Issue(t, "etcd-client")
 	var hosts []*host
 	for i := range size {
 		address := net.IPv4(192, 0, 2, byte(i+1))
-		hosts = append(hosts, &host{authority: authority, address: address, now: time.Now().Add(48 * time.Hour), Host: waketest.NewHost(t, authority.PEM(), map[string]etcdclienttest.Pair{
+		hosts = append(hosts, &host{authority: authority, address: address, now: time.Now().Add(etcdclienttest.Validity + 24*time.Hour), Host: waketest.NewHost(t, authority.PEM(), map[string]etcdclienttest.Pair{
 			waketest.Client: client, waketest.Peer: authority.Issue(t, "peer", address), waketest.Serving: authority.Issue(t, "serving", address),
 		})})
 	}
@@ -152,7 +152,7 @@ func TestAClusterServesAfterOneCommandOnEachHost(t *testing.T) {
 		h.now = time.Now()
 	}
 	if err := refusals(hosts...); err != nil {
-		t.Errorf("the clocks were two days ahead, and are set right: %v", err)
+		t.Errorf("the clocks were days ahead, and are set right: %v", err)
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 // L6: members whose certificates expired refuse each other, until one command was run on each host.
 func TestMembersServeAgainAfterTheirHostsWokeUp(t *testing.T) {
 	c := start(t, etcdclienttest.Spec{Voters: 3})
-	authority := etcdclienttest.NewAuthorityAt(t, time.Now().AddDate(0, 0, -2))
+	authority := etcdclienttest.NewAuthorityAt(t, time.Now().Add(-etcdclienttest.Validity-24*time.Hour))
 	client := authority.Issue(t, "etcd-client")
 	var hosts []waketest.Host
 	for _, h := range c.hosts {
