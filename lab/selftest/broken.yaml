@@ -522,3 +522,22 @@
         return nil, errOtherHosts
       }
   breaks: "did not succeed within"
+- scenario: defragmented-by-hand
+  rule: R18.2
+  about: a member that says that it defragments is taken for one that is down
+  changes:
+  - function: pkg/observe.conversion.convertDefragmenting
+    begin: return
+  breaks: DefragControllerProgressing
+- scenario: degraded-after-ten-minutes
+  rule: R9.2
+  about: the ClusterOperator leaves out what a controller reports
+  changes:
+  - function: pkg/operator.withoutDefragmentation.GetOperatorState
+    begin: |
+      if spec, status, version, err := c.OperatorClient.GetOperatorState(); err == nil {
+        status = status.DeepCopy()
+        status.Conditions = slices.DeleteFunc(status.Conditions, func(c operatorv1.OperatorCondition) bool { return c.Type == "OtherDegraded" })
+        return spec, status, version, nil
+      }
+  breaks: message contains "broken"

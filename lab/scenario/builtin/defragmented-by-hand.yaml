@@ -1,7 +1,7 @@
 name: defragmented-by-hand
 about: A person defragments a member, which takes long; the operator restarts and a rollout is due, and no etcd is restarted until the member is done.
 control-planes: 3
-load: {clients: 6, writes: 60}
+load: {clients: 6, writes: 240}
 max-write-gap: 10s
 deadline: 12m
 steps:

@@ -1,10 +1,10 @@
 name: degraded-after-ten-minutes
 about: A controller has been Degraded for nine minutes; the ClusterOperator shows its text at once, and is Degraded a minute later.
 control-planes: 3
-load: {clients: 3, writes: 60}
+load: {clients: 6, writes: 240}
 deadline: 10m
 steps:
-- wait: {until: 'healthyVoters == 3 and operator("Degraded").status == "False"', within: 2m}
+- wait: {until: 'healthyVoters == 3 and budget.disruptionsAllowed == 1 and operator("Degraded").status == "False"', within: 2m}
 - run:
     command:
     - bash
