@@ -304,15 +304,6 @@ func TestDefragmentation(t *testing.T) {
 	}
 }
 
-func (s *scene) list() etcdclient.MemberList {
-	s.Helper()
-	list, err := s.client.MemberList(s.Context(), s.etcd.Endpoints())
-	if err != nil {
-		s.Fatal(err)
-	}
-	return list
-}
-
 func (s *scene) leader() facts.MemberID {
 	s.Helper()
 	_, status, err := s.client.Status(s.Context(), s.etcd.Endpoints()[0])
