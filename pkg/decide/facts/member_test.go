@@ -79,7 +79,9 @@ func TestWhetherTheEndpointsNameTheVoters(t *testing.T) {
 		"members that were not read":     {endpoints(func(s *facts.Snapshot) { s.MemberList = facts.Unknown }), 0, facts.Unknown},
 		"all but the one that leaves":    {endpoints(func(s *facts.Snapshot) { s.Endpoints = s.Endpoints[1:] }), a.ID(), facts.True},
 		"all, also the one that leaves":  {endpoints(func(*facts.Snapshot) {}), a.ID(), facts.False},
-		"all but another one":            {endpoints(func(s *facts.Snapshot) { s.Endpoints = s.Endpoints[1:] }), b.ID(), facts.False},
+		"all but the bootstrap member": {edits(world.Member(a, func(m *facts.Member) { m.Name = facts.BootstrapMember }),
+			fact(func(s *facts.Snapshot) { s.Endpoints = s.Endpoints[1:] })), 0, facts.True},
+		"all but another one": {endpoints(func(s *facts.Snapshot) { s.Endpoints = s.Endpoints[1:] }), b.ID(), facts.False},
 	} {
 		s := world.New(tc.world...)
 		if got := facts.NewView(&s).EndpointsNameVoters(tc.but); got != tc.want {

@@ -137,15 +137,15 @@ func (v *View) Member(id MemberID) *HostedMember {
 	return nil
 }
 
-// EndpointsNameVoters tells whether ConfigMap etcd-endpoints names the addresses of exactly the present voters, but one: 0 for
-// all of them (rules R6.2, R13.9).
+// EndpointsNameVoters reports whether ConfigMap etcd-endpoints names exactly the present voters, but one: 0 for all of them
+// (rules R6.2, R13.9). It never lists the bootstrap member.
 func (v *View) EndpointsNameVoters(but MemberID) Fact {
 	if v.EndpointsKnown == Unknown || !v.MemberList.Holds() {
 		return Unknown
 	}
 	same, voters := v.EndpointsKnown.Holds(), 0
 	for _, m := range v.SortedMembers {
-		if m.Learner || m.ID == but {
+		if m.Learner || m.ID == but || m.Name == BootstrapMember {
 			continue
 		}
 		voters++
