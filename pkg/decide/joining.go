@@ -7,15 +7,14 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// Joining is what is done, or waited for, with the member that could become a voter next; the zero Finding if there is none.
-// That a replacement is missing (rule R6.3) is one of several things to a person: nobody made one, or one is there and
-// something keeps it from voting.
+// Joining returns what the next voter does or waits for; the zero Finding if there is none. If a removal waits for a
+// replacement (rule R6.3), reports add this: it shows whether nobody made one, or why one does not vote yet.
 func Joining(d *membership.Decision) reason.Finding {
 	if d.Action == membership.AddLearner || d.Action == membership.PromoteLearner {
 		return d.Finding
 	}
 	i := slices.IndexFunc(d.Refused, func(r membership.Refusal) bool {
-		// What waits for another change is no answer to what that change waits for.
+		// WaitingForAnotherChange would only point back at the removal.
 		return r.Action != membership.RemoveMember && !membership.Rests(r.Reason) && r.Reason != reason.WaitingForAnotherChange
 	})
 	if i < 0 {

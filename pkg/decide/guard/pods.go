@@ -180,7 +180,7 @@ func (p *draft) votesBeside(n *guardedNode) (healthy, possible int) {
 		if m.IsHealthy() {
 			healthy++
 		}
-		if m.Health != facts.Unhealthy && !m.Corrupt.Holds() {
+		if m.CountsAs() != facts.Unhealthy {
 			possible++
 		}
 	}

@@ -96,7 +96,8 @@ func (p *draft) learnerNodeStays(m *facts.HostedMember) reason.Finding {
 	if no := nodeStays(m.Node); no.Reason != "" {
 		return no
 	}
-	if p.GuardsWanted() && !p.guardReady(m.NodeName) {
+	// A drain of the node must ask the budget. For a guard that is not Ready, the API server may use a count from before this vote.
+	if p.GuardsWanted() && !p.Guarded(m.NodeName) {
 		return reason.Finding{Reason: reason.WaitingForGuard, Subject: m.Label(), Other: string(m.NodeName)}
 	}
 	// An install on a node without a voter asked nobody (rule R8.2).
@@ -135,17 +136,6 @@ func nodeStays(node *facts.Node) reason.Finding {
 		return reason.Finding{Reason: reason.NodeCordoned, Subject: string(node.Name)}
 	}
 	return reason.Finding{}
-}
-
-// guardReady: a drain of the node must ask the budget. While the guard runs without being ready, the API server goes by
-// what was computed of the others, which may be from before this vote.
-func (p *draft) guardReady(node facts.NodeName) bool {
-	for _, g := range p.SortedGuards {
-		if g.Node == node && g.Ready && !g.Deleting {
-			return p.GuardList.Holds()
-		}
-	}
-	return false
 }
 
 // learnerCaughtUp compares with the highest voter. A member whose status was not read has no index, and then nobody is
