@@ -1,3 +1,4 @@
+# Run level 0, as the former operator has left it in every cluster that ran it: the version operator takes no label away.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -9,6 +10,7 @@ metadata:
     workload.openshift.io/allowed: management
   labels:
     openshift.io/cluster-monitoring: "true"
+    openshift.io/run-level: "0"
     pod-security.kubernetes.io/enforce: baseline
     pod-security.kubernetes.io/audit: restricted
     pod-security.kubernetes.io/warn: restricted

@@ -20,7 +20,6 @@ spec:
     metadata:
       name: etcd-operator
       annotations:
-        openshift.io/required-scc: restricted-v2
         target.workload.openshift.io/management: '{"effect": "PreferredDuringScheduling"}'
       labels:
         app: etcd-operator
@@ -46,6 +45,8 @@ spec:
       terminationGracePeriodSeconds: 35
       securityContext:
         runAsNonRoot: true
+        # At run level 0 no security context constraint chooses one, and the image names none.
+        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       containers:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"sigs.k8s.io/yaml"
 )
@@ -198,6 +199,21 @@ func TestTheOperatorRunsWithoutPrivileges(t *testing.T) {
 	if c == nil || c.AllowPrivilegeEscalation == nil || *c.AllowPrivilegeEscalation || c.ReadOnlyRootFilesystem == nil || !*c.ReadOnlyRootFilesystem ||
 		c.Capabilities == nil || len(c.Capabilities.Add) > 0 || !slices.Contains(c.Capabilities.Drop, "ALL") {
 		t.Errorf("container: %+v", c)
+	}
+}
+
+// The former operator's namespace has run level 0, and the version operator takes no label away. There no security context constraint
+// gives a pod a user, and a kubelet does not start one that must not be root from an image that names none.
+func TestTheOperatorStartsAfterAnUpgradeFromTheFormerOne(t *testing.T) {
+	pod := decoded[appsv1.Deployment](t, "Deployment")[0]
+	if user := pod.Spec.Template.Spec.SecurityContext.RunAsUser; user == nil || *user == 0 {
+		t.Error("the pod names no user besides root")
+	}
+	// In any other namespace the constraints refuse a user that they have not chosen.
+	if !slices.ContainsFunc(decoded[corev1.Namespace](t, "Namespace"), func(n corev1.Namespace) bool {
+		return n.Name == pod.Namespace && n.Labels["openshift.io/run-level"] == "0"
+	}) {
+		t.Errorf("namespace %s is not at run level 0 in a new cluster", pod.Namespace)
 	}
 }
 
