@@ -177,6 +177,7 @@ func operandControllers(ctx context.Context, shared *pass.Operator, c clients, e
 	pods := revisions.Config{
 		Kubernetes: c.kube, Client: c.etcd, Operand: operand, Nodes: nodes, Infrastructures: openShift.Config().V1().Infrastructures(),
 		Versions: versions, Source: shared.Source, Recorder: shared.Recorder,
+		LatestHasPod: func(p *pass.Pass) bool { return targetconfig.InLatestRevision(p, shared.Cached, settings.EtcdImage) },
 	}
 	cached := operand.InformersFor(operandNamespace).Core().V1()
 	controllers := revisions.New(pods)

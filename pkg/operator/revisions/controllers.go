@@ -46,7 +46,9 @@ type Config struct {
 	// Versions are those that ClusterOperator etcd reports. They change when a pass of Source says so.
 	Versions status.VersionGetter
 	Source   pass.Source
-	Recorder events.Recorder
+	// LatestHasPod tells whether the latest revision of a pass has the pod that this operator makes.
+	LatestHasPod func(*pass.Pass) bool
+	Recorder     events.Recorder
 }
 
 // New returns the controllers that need no pass.
@@ -61,7 +63,7 @@ func New(c Config) []factory.Controller {
 		c.whileManaged(time.Minute, node.NewNodeController(instance, c.Client, c.Nodes, c.Recorder, arbiters)).
 			WithInformers(resource, c.Nodes.Core().V1().Nodes().Informer()).ToController("NodeController", c.Recorder),
 		c.whileManaged(time.Minute, staticpodstate.NewStaticPodStateController(
-			instance, namespace, staticPod, instance, operand, c.Client, cachedPods, versions{c.Versions, c.Source}, c.Recorder)).
+			instance, namespace, staticPod, instance, operand, c.Client, cachedPods, versions{c.Versions, c.Source, c.LatestHasPod}, c.Recorder)).
 			WithInformers(resource, pods.Informer()).ToController("StaticPodStateController", c.Recorder),
 		c.whileManaged(time.Minute, installerstate.NewInstallerStateController(
 			instance, operand, cachedPods, c.Kubernetes.CoreV1(), c.Client, namespace, c.Recorder)).

@@ -33,7 +33,7 @@ func TestTheVersionChangesWhenEveryMemberHasItAndIsHealthy(t *testing.T) {
 		{"nobody knows the members", []world.Edit{world.Facts(func(s *facts.Snapshot) { s.MemberList, s.Members = facts.Unknown, nil })}, "old"},
 	} {
 		var source passtest.Source
-		v := versions{status.NewVersionGetter(), &source}
+		v := versions{status.NewVersionGetter(), &source, func(*pass.Pass) bool { return true }}
 		v.VersionGetter.SetVersion("operator", "old")
 		v.SetVersion("operator", "before the first pass")
 		source.Publish(pass.Pass{Decisions: decide.About(world.New(test.edits...))})
@@ -60,10 +60,25 @@ func TestAnUpgradeEndsAfterTheLastComparison(t *testing.T) {
 		passtest.ShowVersions(&p, test.shown)
 		var source passtest.Source
 		source.Publish(p)
-		v := versions{status.NewVersionGetter(), &source}
+		v := versions{status.NewVersionGetter(), &source, func(*pass.Pass) bool { return true }}
 		v.SetVersion("operator", "new")
 		if got := v.GetVersions()["operator"]; got != test.want {
 			t.Errorf("%s: the version is %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+// R15.5: with the same image of etcd, all voters are up to date for the seconds until the revision with the new pod is made.
+func TestTheVersionWaitsForTheRevisionWithTheNewPod(t *testing.T) {
+	for made, want := range map[bool]string{false: "", true: "new"} {
+		p := pass.Pass{Decisions: decide.About(world.New(world.Facts(func(s *facts.Snapshot) { s.VotersAgree = facts.True })))}
+		passtest.ShowVersions(&p, "operator")
+		var source passtest.Source
+		source.Publish(p)
+		v := versions{status.NewVersionGetter(), &source, func(*pass.Pass) bool { return made }}
+		v.SetVersion("operator", "new")
+		if got := v.GetVersions()["operator"]; got != want {
+			t.Errorf("the revision is made: %t; the version is %q, want %q", made, got, want)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	corelisters "k8s.io/client-go/listers/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -90,6 +91,20 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	r.Again, err = c.WriteConfigMap(ctx, c.configMaps, configMap, Name, func(map[string]string) (map[string]string, error) { return wanted, nil })
 	r.Fail(err)
 	return r
+}
+
+// InLatestRevision reports whether the latest revision is known to have the pod that the controller would write now (rule R15.5).
+func InLatestRevision(p *pass.Pass, cached corelisters.ConfigMapNamespaceLister, image string) bool {
+	settings, err := settingsFrom(&p.Objects, image)
+	if err != nil {
+		return false
+	}
+	manifest, err := Pod(settings)
+	if err != nil {
+		return false
+	}
+	latest, err := cached.Get(configMap + "-" + strconv.Itoa(p.Snapshot.LatestRevision))
+	return err == nil && latest.Data[PodKey] == manifest
 }
 
 // restoredCluster returns the id of the cluster if it was restored, and known while there is no answer. A cluster is asked once.

@@ -87,3 +87,23 @@ func TestThePodStaysAsItIsWhereEtcdRunsOutsideOfIt(t *testing.T) {
 		}
 	}
 }
+
+// R15.5
+func TestARevisionHasThePodOnceItIsACopyOfWhatWasWritten(t *testing.T) {
+	kube := fake.NewClientset()
+	o := &pass.Operator{Source: &passtest.Source{}, Client: passtest.NewEtcdResource(operatorv1.Managed), Clock: clock.RealClock{}, Cached: passtest.Cache()}
+	p := &pass.Pass{Objects: *cluster()}
+	New(o, kube.CoreV1(), "etcd", &answers{}).Act(t.Context(), p)
+	written, err := kube.CoreV1().ConfigMaps(namespace).Get(t.Context(), configMap, metav1.GetOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	older, copied := written.DeepCopy(), written.DeepCopy()
+	older.Name, older.Data[PodKey], copied.Name = "etcd-pod-1", "the pod of the release before", "etcd-pod-2"
+	for latest, want := range map[int]bool{1: false, 2: true, 3: false} {
+		p.Snapshot.LatestRevision = latest
+		if got := InLatestRevision(p, passtest.Cache(written, older, copied), "etcd"); got != want {
+			t.Errorf("revision %d has the pod: %t, want %t", latest, got, want)
+		}
+	}
+}
