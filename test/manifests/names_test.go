@@ -80,3 +80,17 @@ func TestOthersFindMembersAndTheOperatorByTheirLabels(t *testing.T) {
 	}
 	t.Error("there is no Service of etcd")
 }
+
+// The monitoring stack chooses a ServiceMonitor by its label. In an upgrade, an object of another name would stay beside the former one.
+func TestMonitoringFindsItsObjectsByTheirNames(t *testing.T) {
+	profiles := map[string]string{}
+	for _, monitor := range decoded[serviceMonitor](t, "ServiceMonitor") {
+		profiles[monitor.Name] = monitor.Labels["monitoring.openshift.io/collection-profile"]
+	}
+	if profiles["etcd"] != "full" || profiles["etcd-minimal"] != "minimal" {
+		t.Errorf("the ServiceMonitors have profiles %v", profiles)
+	}
+	if !slices.ContainsFunc(read(t), func(m manifest) bool { return m.Kind == "PrometheusRule" && m.Metadata.Name == "etcd-prometheus-rules" }) {
+		t.Error("there is no PrometheusRule etcd-prometheus-rules")
+	}
+}

@@ -70,8 +70,8 @@ func (c conn) Work(ctx context.Context) (etcdclient.Work, error) {
 }
 
 func (s *scene) switchOff() {
-	off := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: switchName}}
-	if _, err := s.kube.CoreV1().ConfigMaps(switchNamespace).Create(s.Context(), off, metav1.CreateOptions{}); err != nil {
+	off := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "etcd-disable-defrag"}}
+	if _, err := s.kube.CoreV1().ConfigMaps("openshift-etcd-operator").Create(s.Context(), off, metav1.CreateOptions{}); err != nil {
 		s.Fatal(err)
 	}
 }
@@ -145,7 +145,7 @@ func (s *scene) pass() {
 
 func (s *scene) condition(suffix string, want operatorv1.ConditionStatus, why reason.Reason) {
 	s.Helper()
-	if got := s.resource.Condition(Name + suffix); got.Status != want || why != "" && got.Reason != string(why) {
+	if got := s.resource.Condition("DefragController" + suffix); got.Status != want || why != "" && got.Reason != string(why) {
 		s.Errorf("condition %s is %+v, want %s %s", suffix, got, want, why)
 	}
 }

@@ -284,7 +284,7 @@ func TestAVotersAddressComesWhenItVotesAndGoesWhenTheListLacksIt(t *testing.T) {
 func TestTheAddressOfTheBootstrapMemberGoesAfterIt(t *testing.T) {
 	run(t, operatorv1.Managed, func(h *harness) {
 		configMap := h.live()
-		configMap.Annotations[bootstrapAddress] = "192.0.2.99"
+		configMap.Annotations["alpha.installer.openshift.io/etcd-bootstrap"] = "192.0.2.99"
 		if err := h.kube.Tracker().Update(corev1.SchemeGroupVersion.WithResource("configmaps"), configMap, namespace); err != nil {
 			t.Fatal(err)
 		}

@@ -234,19 +234,19 @@ func TestTheInstallerLearnsWhenEtcdNeedsNoBootstrapHost(t *testing.T) {
 		t.Errorf("without a member list: %+v", got)
 	}
 	h.mustSee(bootstrap, factstest.Member(c, func(m *facts.Member) { m.Learner = true }))
-	h.want(running, no, notEnough, "2 voters on nodes are healthy, and etcd needs 3 before the bootstrap host may go")
+	h.want("EtcdRunningInCluster", no, "NotEnoughEtcdMembers", "2 voters on nodes are healthy, and etcd needs 3 before the bootstrap host may go")
 	h.want(progressing, no, expected, "")
 	h.mustSee(bootstrap, factstest.Desired(0))
 	h.want(running, no, notEnough, "the desired number of control-plane nodes is not known")
 	h.mustSee(bootstrap)
-	h.want(running, yes, enough, "3 voters on nodes are healthy")
+	h.want(running, yes, "EnoughEtcdMembers", "3 voters on nodes are healthy")
 	if got := h.condition(removed); got.Status != "" {
 		t.Errorf("it is there: %+v", got)
 	}
 	h.mustSee()
 	h.mustSee(factstest.Facts(blind))
-	h.want(running, yes, goneBefore, "etcd-bootstrap member is already removed")
-	h.want(removed, yes, gone, "etcd-bootstrap member is already removed")
+	h.want(running, yes, "BootstrapAlreadyRemoved", "etcd-bootstrap member is already removed")
+	h.want("EtcdBootstrapMemberRemoved", yes, "BootstrapMemberRemoved", "etcd-bootstrap member is already removed")
 }
 
 func TestAMemberWhoseHealthIsUnknownForTooLongIsDegraded(t *testing.T) {
