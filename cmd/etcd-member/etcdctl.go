@@ -19,8 +19,8 @@ const (
 	endpointsName = "ETCDCTL_ENDPOINTS"
 )
 
-// runEtcdctl becomes the etcdctl that comes next in PATH. It tells it the members that the host knows now: the environment of a
-// container that has run for long cannot change (rule R12.5). It returns only with an error.
+// runEtcdctl becomes the etcdctl that comes next in PATH. It passes on the members that the host knows now, since the environment
+// of a running container cannot change (rule R12.5). It returns only with an error.
 func runEtcdctl() error {
 	self, err := os.Executable()
 	if err != nil {

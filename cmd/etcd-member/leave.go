@@ -13,8 +13,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/try"
 )
 
-// goOn leaves etcd time to end before the kubelet looks whether the pod has gone, 10 s after it was replaced. If it has not, the
-// kubelet looks again only 10 s later.
+// goOn leaves etcd time to end before the kubelet checks that the pod is gone. The kubelet checks 10 s after the pod was replaced,
+// and then only 10 s later again.
 const goOn = 5 * time.Second
 
 func leaveCommand() *cobra.Command {

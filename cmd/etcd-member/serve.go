@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// local is where etcd serves clients on this host, and local http where it tells its health and metrics.
+	// local is where etcd serves clients on this host, and local http where it serves its health and metrics.
 	local     = "https://127.0.0.1:2379"
 	localHTTP = "http://127.0.0.1:9977"
 

@@ -8,8 +8,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// OfMachine is what to tell of a Machine: the verdict's own finding, or what keeps the Machine API from draining one that
-// neither etcd nor a hook holds any more (rule R9.5).
+// OfMachine returns what to report about a Machine (rule R9.5). That is the verdict's own finding. If neither etcd nor a hook holds
+// the Machine any more, it is what keeps the Machine API from draining it.
 func OfMachine(view *facts.View, v hook.Verdict) reason.Finding {
 	i := slices.IndexFunc(view.SortedMachines, func(m *facts.Machine) bool { return m.Name == v.Machine })
 	if v.Reason != reason.MachineReleased || i < 0 {

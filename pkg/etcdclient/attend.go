@@ -13,7 +13,7 @@ import (
 var errLeft = errors.New("the connection was given up")
 
 // Attend stays with a voter that serves, and returns when it ceases to be there: its process ended or hangs, its host is
-// gone or cut off, it has no leader, or a MemberList does not name it any more. It tells when to ask, never what is so:
+// gone or cut off, it has no leader, or a MemberList does not name it any more. Its return is only a hint to probe:
 // only Probe makes a fact, and a member may fail without any of these. It costs one call when it begins, and none for as
 // long as it lasts.
 //

@@ -90,8 +90,8 @@ func (c *Client) listAny(ctx context.Context, endpoints []string) (MemberList, e
 	return firstAnswer(ctx, c, single, listThrough)
 }
 
-// listThrough refuses a list without the member that gave it, an empty one above all: a member that is not listed counts as
-// gone, and what protects it goes with it (rules R4.4, R7.4).
+// listThrough refuses a list that lacks the member that gave it, above all an empty list. A member that is not listed counts as
+// gone, and loses its hook and its guard (rules R4.4, R7.4).
 func listThrough(ctx context.Context, conn Conn) (MemberList, error) {
 	list, err := conn.List(ctx)
 	if err == nil && list.Find(list.AnsweredBy) == nil {
@@ -157,7 +157,7 @@ func firstAnswer[T any](ctx context.Context, c *Client, members [][]string, read
 	return none, failed.summary()
 }
 
-// summary gives the failures of several endpoints the most telling of their meanings.
+// summary gives the failures of several endpoints the most specific of their meanings.
 func (f failures) summary() error {
 	if len(f) == 0 {
 		return fmt.Errorf("%w: none is known", ErrNoEndpoint)

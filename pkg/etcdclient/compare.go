@@ -8,7 +8,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
-// Copy is what one voter holds. Equal digests stand for equal data, or equal member lists.
+// Copy is what one voter holds. Equal digests mean equal data, or equal member lists.
 type Copy struct {
 	Member        facts.MemberID
 	Data, Members uint64

@@ -63,7 +63,7 @@ var (
 )
 
 // etcd's errors reach a client as one of two Go types. Those that rpctypes knows become its EtcdError, the others stay
-// a gRPC status (rpctypes forgot some of its own). The gRPC code alone tells nothing: FailedPrecondition is shared by
+// a gRPC status (rpctypes forgot some of its own). The gRPC code alone is ambiguous: FailedPrecondition is shared by
 // "not in sync", "too many learners" and "peer URL exists", and "not enough started members" arrives as Unknown.
 func isEtcd(err error, grpcError error) bool {
 	return errors.Is(err, rpctypes.Error(grpcError)) || errors.Is(err, grpcError)
@@ -122,7 +122,7 @@ func (f failures) Error() string {
 
 func (f failures) Unwrap() []error { return f }
 
-// CannotServe returns how many endpoints answered that they cannot serve, of those that an error of MemberList tells about.
+// CannotServe returns how many endpoints answered that they cannot serve, of those listed in an error of MemberList.
 // One may be cut off from the others; without quorum a quorum of them says so.
 func CannotServe(err error) int {
 	said := 0

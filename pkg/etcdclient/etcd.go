@@ -314,7 +314,7 @@ func (c *etcdConn) Attend(ctx context.Context, begun func(Header)) error {
 	if err != nil {
 		return rpctypes.Error(err)
 	}
-	// What goes wrong in sending, receiving tells.
+	// If sending fails, receiving returns the error.
 	_ = stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{
 		Key: []byte(probeKey), Filters: []pb.WatchCreateRequest_FilterType{pb.WatchCreateRequest_NOPUT, pb.WatchCreateRequest_NODELETE},
 	}}})

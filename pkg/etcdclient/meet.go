@@ -10,7 +10,7 @@ import (
 )
 
 // Meet makes a request with a certificate, on a connection of its own. The error is nil if the other side answers, whatever it
-// says: so it trusts the certificate. A finished handshake would not tell, since TLS 1.3 refuses clients after it.
+// says: so it trusts the certificate. A finished handshake would not prove that, since TLS 1.3 refuses clients after it.
 //
 // It returns the certificate that the other side presents, if it came so far; it is not checked. That can be seen with an empty
 // certificate as well.
@@ -19,7 +19,7 @@ func Meet(ctx context.Context, address string, own tls.Certificate) (presented *
 	defer cancel()
 	secured := tls.Dialer{NetDialer: &dialer, Config: &tls.Config{
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &own, nil }, MinVersion: tls.VersionTLS12,
-		// Nothing is told, and nothing believed.
+		// The request holds no secret, and the content of the answer is not used.
 		InsecureSkipVerify: true,
 		VerifyConnection: func(state tls.ConnectionState) error {
 			presented = state.PeerCertificates[0]

@@ -11,7 +11,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
-// Probe is what one member told through its own endpoint.
+// Probe is what one member reported through its own endpoint.
 type Probe struct {
 	Member facts.MemberID
 	// Err is nil when the member served the read that its role asks for: a linearizable one for a voter, a serializable
@@ -26,14 +26,14 @@ type Probe struct {
 	Status      Status
 	// Defragmenting: the member did not serve, and its metrics say that this is why.
 	Defragmenting bool
-	// Corrupt and NoSpace tell whether the member has that alarm; unknown when the alarms could not be read, Corrupt also
+	// Corrupt and NoSpace say whether the member has that alarm; unknown when the alarms could not be read, Corrupt also
 	// when it has an alarm of a kind that is not known.
 	Corrupt, NoSpace facts.Fact
 	// AlarmsErr is why the alarms could not be read, the same for all members: one of the errors of MemberList.
 	AlarmsErr error
 }
 
-// Status asks whoever answers at a client URL what it knows of itself; a member tells that without the others. It takes at
+// Status asks whoever answers at a client URL what it knows of itself; a member answers without the others. It takes at
 // most ProbeTimeout. Errors: those of Probe.Err.
 func (c *Client) Status(ctx context.Context, endpoint string) (header Header, status Status, err error) {
 	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
@@ -113,7 +113,7 @@ func (c *Client) alarms(ctx context.Context, list MemberList) ([]Alarm, error) {
 	return firstAnswer(ctx, c, voters, func(ctx context.Context, conn Conn) ([]Alarm, error) { return conn.Alarms(ctx) })
 }
 
-// spread tells each probe of the member's alarms. A CORRUPT alarm of member 0 is everybody's: etcd raises it when the
+// spread adds each member's alarms to its probe. A CORRUPT alarm of member 0 is everybody's: etcd raises it when the
 // members' data differ and no majority says whose are right (etcd 3.6, server/etcdserver/corrupt.go). What an alarm of
 // another kind says of the data nobody knows.
 func spread(alarms []Alarm, probes []Probe) {
@@ -133,7 +133,7 @@ func spread(alarms []Alarm, probes []Probe) {
 	}
 }
 
-// probe makes the read and asks for the status at the same time, since a member whose read hangs may still tell that it
+// probe makes the read and asks for the status at the same time, since a member whose read hangs may still report that it
 // knows no leader.
 func (c *Client) probe(ctx context.Context, clusterID uint64, m *Member) Probe {
 	if !m.Started() {

@@ -11,7 +11,7 @@ import (
 // replacedKey has the ids of the clusters whose place this one has taken, in hexadecimal. API servers keep nothing there.
 const replacedKey = "etcd.openshift.io/replaced-clusters"
 
-// Replaced returns the ids of the clusters whose place this one has taken (rule R17.1), from the first of endpoints that tells
+// Replaced returns the ids of the clusters whose place this one has taken (rule R17.1), from the first of endpoints that reports
 // them. Errors: those of MemberList.
 func (c *Client) Replaced(ctx context.Context, endpoints []string) ([]uint64, error) {
 	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)

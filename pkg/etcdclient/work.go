@@ -16,11 +16,11 @@ import (
 type Work struct {
 	// Reading: it is copied for a backup, or hashed for a comparison.
 	Reading bool
-	// Defragmenting: it is written anew. The member tells nothing else meanwhile.
+	// Defragmenting: it is written anew. The member answers nothing else meanwhile.
 	Defragmenting bool
 }
 
-// Work asks whoever answers at the client URLs. It takes at most ProbeTimeout, and is the zero Work if nobody tells.
+// Work asks whoever answers at the client URLs. It takes at most ProbeTimeout, and is the zero Work if nobody answers.
 func (c *Client) Work(ctx context.Context, urls ...string) (work Work) {
 	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
 	defer cancel()
@@ -32,7 +32,7 @@ func (c *Client) Work(ctx context.Context, urls ...string) (work Work) {
 	return work
 }
 
-// Work counts, in the member's metrics, the calls that have begun and not ended. Nothing else tells.
+// Work counts, in the member's metrics, the calls that have begun and not ended. etcd reports them nowhere else.
 func (c *etcdConn) Work(ctx context.Context) (Work, error) {
 	config, err := c.credentials()
 	if err != nil {

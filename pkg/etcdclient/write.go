@@ -26,7 +26,7 @@ type Change struct {
 // anything is sent, ErrSetChanged, ErrMisdirected, and those of MemberList; ErrOutcomeUnknown; a definite refusal. Of
 // this one: ErrAlreadyExists, ErrTooManyLearners, ErrQuorumAtRisk, ErrRefused.
 func (c *Client) AddLearner(ctx context.Context, change Change, peerURLs []string) (facts.MemberID, error) {
-	// etcd's client refuses some URLs itself, with an error that nobody could tell from a lost answer.
+	// etcd's client refuses some URLs itself, with an error that is indistinguishable from a lost answer.
 	if err := checkURLs(peerURLs); err != nil {
 		return 0, fmt.Errorf("add learner: %w", explained{ErrRefused, err})
 	}

@@ -48,7 +48,7 @@ type Explanation struct {
 	ObservedAt *time.Time `json:"observedAt"`
 	// ClusterID is etcd's cluster id in lower-case hexadecimal.
 	ClusterID Text `json:"clusterID"`
-	// Assumed says what was taken to be so because the source cannot tell.
+	// Assumed lists what was assumed because the source does not record it.
 	Assumed    []string   `json:"assumed"`
 	Facts      Facts      `json:"facts"`
 	Quorum     Quorum     `json:"quorum"`
@@ -96,7 +96,7 @@ type Facts struct {
 	BootstrapComplete facts.Fact `json:"bootstrapComplete"`
 	RolloutStable     facts.Fact `json:"rolloutStable"`
 	EndpointsMatch    facts.Fact `json:"endpointsMatch"`
-	// MembersKnown tells whether the member list is known. Without it the numbers of voters are 0 and mean nothing.
+	// MembersKnown says whether the member list is known. Without it the numbers of voters are 0 and mean nothing.
 	MembersKnown  bool `json:"membersKnown"`
 	Voters        int  `json:"voters"`
 	HealthyVoters int  `json:"healthyVoters"`

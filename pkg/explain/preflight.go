@@ -20,7 +20,7 @@ import (
 
 // Preflight is what a take-over from the operator that OpenShift ships would meet.
 type Preflight struct {
-	// Against are what stands against it now, Well what does not, and Changes what this operator would do.
+	// Against lists what prevents a takeover now, Well the checks that passed, and Changes what this operator would do.
 	Against, Well, Changes []string
 	// Restarts counts the members that restart.
 	Restarts int

@@ -91,7 +91,7 @@ var (
 
 	// lasting are the Reasons that rest on how long something has been so.
 	lasting = []reason.Reason{reason.RemovingDeadMember, reason.RemovingOrphanVoter, reason.RemovingOrphanLearner, reason.RemovingMemberWithoutData, reason.GuardOfLostVote, reason.LearnerStalled}
-	// waitsForHost are the Reasons for which a Machine that has no node yet is the one to look at.
+	// waitsForHost are the Reasons for which a Machine that has no node yet is the one to check.
 	waitsForHost = []reason.Reason{reason.WaitingForReplacementVoter, reason.WaitingForNode}
 	// deletes matches remedies that have a person delete what a member lives on, or the member.
 	deletes = regexp.MustCompile(`\bdelete (its|a|the|the node's)? ?(Machine|Node)\b|\bdelete it\b|\bmember remove\b|\bremove its Node\b`)
@@ -156,7 +156,7 @@ func (b *builder) withoutNode() *facts.Machine {
 	return nil
 }
 
-// unread says of parts that were not read why, once each. Where there is no Machine API, Machines would tell nothing.
+// unread says why parts were not read, each cause once. It skips Machines if there is no Machine API.
 func (b *builder) unread(parts ...string) []string {
 	all := []string{}
 	for _, part := range parts {
@@ -254,7 +254,7 @@ func (b *builder) unblock(f reason.Finding) string {
 	return what
 }
 
-// ofGuard is the remedy where a finding is about a guard that is not there, or that stands for a learner; else empty.
+// ofGuard is the remedy where a finding is about a guard that is not there, or that belongs to a learner; else empty.
 func (b *builder) ofGuard(f reason.Finding) string {
 	node := f.Subject
 	switch f.Reason {

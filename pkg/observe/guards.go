@@ -11,9 +11,9 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
-// GuardNode returns where a guard pod is. One that is on no node, which no guard of ours ever is, gets a name that no Node
-// can have: the disruption controller counts every pod that the budget selects, so it has to be counted (rule R7.2), and it
-// stands for nobody's vote.
+// GuardNode returns the node of a guard pod. Our guards always have one. A pod without a node gets a name that no Node can have, so
+// it belongs to no voter. It must still be counted, since the disruption controller counts every pod that the budget selects (rule
+// R7.2).
 func GuardNode(pod *corev1.Pod) facts.NodeName {
 	if pod.Spec.NodeName == "" {
 		return facts.NodeName("(none; pod " + pod.Name + ")")
@@ -21,7 +21,7 @@ func GuardNode(pod *corev1.Pod) facts.NodeName {
 	return facts.NodeName(pod.Spec.NodeName)
 }
 
-// IsGuard tells whether a pod of openshift-etcd is a guard (rule R7.1).
+// IsGuard reports whether a pod of openshift-etcd is a guard (rule R7.1).
 func IsGuard(pod *corev1.Pod) bool { return pod.Labels[appLabel] == appGuard }
 
 // convertGuards reads the guard pods and their budget.
@@ -49,7 +49,7 @@ func (c *conversion) convertGuards() {
 }
 
 // selectsGuards reports whether a budget speaks of all guards and of nothing else. What the disruption controller makes of
-// another selection tells nothing about the guards.
+// another selection says nothing about the guards.
 func selectsGuards(selector *metav1.LabelSelector) bool {
 	return selector != nil && len(selector.MatchExpressions) == 0 && maps.Equal(selector.MatchLabels, map[string]string{appLabel: appGuard})
 }

@@ -23,7 +23,7 @@ const (
 	phaseRunning      = "Running"
 )
 
-// IsControlPlaneMachine tells whether a Machine with these labels is of the control plane (rule R4.1).
+// IsControlPlaneMachine reports whether a Machine with these labels is of the control plane (rule R4.1).
 func IsControlPlaneMachine(labels map[string]string) bool {
 	return labels[roleLabel] == "master" || labels[roleLabel] == "arbiter"
 }
@@ -104,7 +104,7 @@ func (c *conversion) capabilityEnabled() facts.Fact {
 	return facts.Known(slices.Contains(enabled, configv1.ClusterVersionCapabilityMachineAPI))
 }
 
-// address is one InternalIP and where it stands.
+// address is one InternalIP and the field that holds it.
 type address struct{ field, value string }
 
 func internalIPs(all []corev1.NodeAddress) []address {

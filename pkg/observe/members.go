@@ -74,7 +74,7 @@ func health(served facts.Fact, quorumAnswered bool) facts.Health {
 	}
 }
 
-// quorumOfVoters tells whether enough voters of the list are such.
+// quorumOfVoters reports whether such is true for a quorum of the listed voters.
 func (c *conversion) quorumOfVoters(such func(Member) bool) bool {
 	voters, matching := 0, 0
 	for _, m := range c.Etcd.Members {

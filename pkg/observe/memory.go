@@ -22,7 +22,7 @@ type Memory struct {
 	last   time.Time
 	seen   map[observation]time.Time
 	before map[observation]time.Time
-	// applied holds, per learner, the highest applied index that it told.
+	// applied holds, per learner, the highest applied index that it reported.
 	applied map[facts.MemberID]uint64
 	// sources of the desired size, as they were last readable.
 	sources replicas.Sources
@@ -48,8 +48,8 @@ func NewMemory(clock func() time.Time) *Memory {
 }
 
 // ElapsedMemory returns a Memory for a single pass over what was recorded: it has no earlier passes to count, so all that
-// is observed counts as having lasted for Elapsed. Whether a started learner makes progress one pass cannot tell; it
-// counts as progress.
+// is observed counts as having lasted for Elapsed. One pass cannot show whether a started learner makes progress, so it assumes
+// progress.
 func ElapsedMemory() *Memory { return &Memory{} }
 
 // begin starts a pass.

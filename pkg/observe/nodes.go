@@ -23,7 +23,7 @@ const (
 // controlPlaneLabels are the labels that make a Node one of the control plane, whatever their value (rule R11).
 var controlPlaneLabels = []string{"node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/arbiter"}
 
-// IsControlPlaneNode tells whether a Node with these labels is of the control plane.
+// IsControlPlaneNode reports whether a Node with these labels is of the control plane.
 func IsControlPlaneNode(labels map[string]string) bool {
 	return slices.ContainsFunc(controlPlaneLabels, func(l string) bool {
 		_, has := labels[l]
@@ -80,8 +80,8 @@ func (c *conversion) convertNode(from *corev1.Node) facts.Node {
 	return n
 }
 
-// nodeReady is false as well where the node's controller has not heard from its kubelet (status Unknown). Anything else
-// than the three values, and conditions that contradict each other, tell nothing (invariant I4).
+// nodeReady is also false if the node's controller has not heard from its kubelet (status Unknown). It is unknown if the status is
+// none of the three valid values, or if conditions contradict each other (invariant I4).
 func nodeReady(node *corev1.Node) facts.Fact {
 	var reported []facts.Fact
 	for i := range node.Status.Conditions {
@@ -117,7 +117,7 @@ func (c *conversion) peerAddress(addresses []netip.Addr) netip.Addr {
 	return addr
 }
 
-// etcdPod reads the mirror pod of a node's etcd. What its kubelet has not told yet is unknown.
+// etcdPod reads the mirror pod of a node's etcd. What its kubelet has not reported yet is unknown.
 func (c *conversion) etcdPod(node string) facts.EtcdPod {
 	pods := c.Objects.Pods
 	i := slices.IndexFunc(pods.Items, func(p corev1.Pod) bool { return p.Name == "etcd-"+node && p.Labels[appLabel] == appEtcd })
@@ -172,7 +172,7 @@ func podReady(pod *corev1.Pod) facts.Fact {
 	return agreed(reported)
 }
 
-// claimAddresses tells for each member whether any Node or Machine has one of its addresses (rules R6.4, R6.5). "No" needs
+// claimAddresses records for each member whether any Node or Machine has one of its addresses (rules R6.4, R6.5). "No" needs
 // complete lists whose every address could be read, and with a Machine API that works, or may work, those of the Machines
 // as well.
 func (c *conversion) claimAddresses() {

@@ -53,7 +53,7 @@ type Objects struct {
 	ControlPlaneMachineSet Object[machinev1.ControlPlaneMachineSet]
 
 	// Machines are the Machines in openshift-machine-api whose role label is master or arbiter, OtherMachines all others
-	// there, as far as something asks for them: they only tell whether an address is anybody's (rules R6.4, R6.5).
+	// there, as far as something asks for them: they only show whether an address is in use (rules R6.4, R6.5).
 	Machines, OtherMachines List[machinev1beta1.Machine]
 	// Nodes are the Nodes with a label of the control plane, OtherNodes all others, as far as something asks for them.
 	Nodes, OtherNodes List[corev1.Node]
@@ -94,7 +94,7 @@ type Member struct {
 	Learner              bool
 }
 
-// Probe is what one member told through its own endpoint.
+// Probe is what one member reported through its own endpoint.
 type Probe struct {
 	Member facts.MemberID
 	// Served is True when the member served the read that its role asks for (linearizable for a voter, serializable for a
@@ -106,9 +106,9 @@ type Probe struct {
 	CannotServe facts.Fact
 	// Defragmenting: the member did not serve, and reports that it defragments.
 	Defragmenting bool
-	// Status is nil when the member did not tell it.
+	// Status is nil when the member did not report it.
 	Status *Status
-	// Corrupt and NoSpace tell whether the member has that alarm.
+	// Corrupt and NoSpace say whether the member has that alarm.
 	Corrupt, NoSpace facts.Fact
 }
 

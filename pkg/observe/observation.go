@@ -4,7 +4,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
-// Observation is all that one look at a live cluster told.
+// Observation is the result of reading a live cluster once.
 type Observation struct {
 	// Objects and Etcd are what was read. Objects belong to caches: nobody changes them.
 	Objects Objects

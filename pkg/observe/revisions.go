@@ -50,7 +50,7 @@ func (c *conversion) convertRevisions() {
 const firstPause, pauseFactor, longestPause = 10 * time.Second, 1.5, 10 * time.Minute
 
 // InstallPausedUntil returns when a revision may be installed again on a node where that failed; the zero time if it did not. A
-// failure in the future tells of a clock that was wrong.
+// failure in the future means that a clock was wrong.
 func InstallPausedUntil(s *operatorv1.NodeStatus, revision int32, now time.Time) time.Time {
 	if s.LastFailedRevision != revision || s.LastFailedCount == 0 || s.LastFailedTime == nil || s.LastFailedTime.After(now) {
 		return time.Time{}
@@ -59,7 +59,7 @@ func InstallPausedUntil(s *operatorv1.NodeStatus, revision int32, now time.Time)
 	return s.LastFailedTime.Add(min(pause, longestPause))
 }
 
-// installing tells whether an installer pod may still change what runs on a node.
+// installing reports whether an installer pod may still change what runs on a node.
 func (c *conversion) installing(node string) facts.Fact {
 	pods, etcd := c.Objects.Pods, c.etcdPod(node)
 	if slices.ContainsFunc(pods.Items, func(p corev1.Pod) bool {
@@ -88,8 +88,8 @@ func mayInstall(installer *corev1.Pod, etcd *facts.EtcdPod) bool {
 	}
 }
 
-// UnknownEtcdServers says by node, of each API server whose etcd endpoints are not known, which revision it runs and which
-// ConfigMap would tell (rule R6.2): a clause for people, that no decision rests on.
+// UnknownEtcdServers describes, by node, each API server whose etcd endpoints are unknown: which revision it runs, and which
+// ConfigMap should list them (rule R6.2). The text is for people; no decision rests on it.
 func UnknownEtcdServers(o Objects) map[facts.NodeName]string {
 	unknown := map[facts.NodeName]string{}
 	if !o.KubeAPIServer.Exists.Holds() {
@@ -129,8 +129,8 @@ func (o *Objects) apiServerConfig(revision int) (string, *corev1.ConfigMap) {
 	return name, &configs[i]
 }
 
-// etcdServers returns what the API servers of a revision connect to; a ConfigMap that is missing or unreadable tells
-// nothing (rule R6.2).
+// etcdServers returns what the API servers of a revision connect to. That is unknown if the ConfigMap is missing or unreadable
+// (rule R6.2).
 func (c *conversion) etcdServers(revision int) (facts.Fact, []netip.Addr) {
 	name, found := c.Objects.apiServerConfig(revision)
 	if found == nil {

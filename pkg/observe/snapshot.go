@@ -19,7 +19,7 @@ type Pass struct {
 	// OperatorVersion is the version that the operator ships, which ClusterOperator etcd must report (rule R7.5); empty
 	// when it is not known.
 	OperatorVersion string
-	// GuardOutdated tells whether image, probe, host name or service account of a guard pod differ from the wanted ones
+	// GuardOutdated reports whether image, probe, host name or service account of a guard pod differ from the wanted ones
 	// (rule R7.4). Without it none does.
 	GuardOutdated func(*corev1.Pod) bool
 }

@@ -102,14 +102,14 @@ func endedBy(t *corev1.ContainerStateTerminated) string {
 	return because(how, t.Reason, t.Message)
 }
 
-// How much of a message is told, in bytes.
+// How much of a message is shown, in bytes.
 const (
 	longest  = 240
 	itsBegin = 60
 )
 
-// Shortened puts a message on one line and leaves out the middle of a long one: an ended container's may be the end of its
-// log, which begins with who tells and ends with why.
+// Shortened puts a message on one line, and leaves out the middle of a long one. The message of an ended container may be the tail
+// of its log, which begins with the source and ends with the cause.
 func Shortened(message string) string {
 	message = strings.Join(strings.Fields(message), " ")
 	if len(message) <= longest {

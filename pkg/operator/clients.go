@@ -38,7 +38,7 @@ type clients struct {
 	etcdInformers dynamicinformer.DynamicSharedInformerFactory
 }
 
-// queriesPerSecond and burst let a second look before each of several writes read some 20 lists without waiting.
+// queriesPerSecond and burst let Confirm read some 20 lists before each of several writes without waiting.
 const (
 	queriesPerSecond = 50
 	burst            = 100

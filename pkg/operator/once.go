@@ -13,7 +13,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
 )
 
-// observeLimit bounds Look.
+// observeLimit bounds ObserveOnce.
 const observeLimit = 30 * time.Second
 
 // ObserveOnce observes a cluster once, as the operator does, and writes nothing. It needs the files of the operator's pod.

@@ -18,7 +18,7 @@ type Settings struct {
 	Environment
 }
 
-// Environment is what the Deployment tells through environment variables, named after them.
+// Environment holds the environment variables that the Deployment sets. Its fields are named after them.
 type Environment struct {
 	// EtcdImage (IMAGE) is the image of etcd's pods, OperatorImage (OPERATOR_IMAGE) that of guards and installers.
 	EtcdImage, OperatorImage string

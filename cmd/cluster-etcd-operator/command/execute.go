@@ -11,8 +11,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 )
 
-// Exit statuses of the binary. Scripts tell "asked for the wrong thing" from
-// "could not do it" by them.
+// Exit statuses of the binary. They let scripts distinguish wrong usage from a failure.
 const (
 	StatusOK     = 0
 	StatusFailed = 1
@@ -71,7 +70,7 @@ func printable(message string) string {
 }
 
 // markFailures wraps the RunE of every command below c, so that Execute can
-// tell where an error comes from.
+// see where an error comes from.
 func markFailures(c *cobra.Command) {
 	if run := c.RunE; run != nil {
 		c.RunE = func(c *cobra.Command, args []string) error {

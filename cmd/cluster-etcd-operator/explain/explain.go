@@ -17,7 +17,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
 
-// assumed is what a directory cannot tell, and what is taken instead.
+// assumed lists what a directory does not record, and what explain assumes instead.
 var assumed = []string{
 	"every duration that a rule asks for has passed: how long a member is unhealthy, has had no owner, or an install runs",
 	"lists in the directory are complete: what is not in them does not exist",

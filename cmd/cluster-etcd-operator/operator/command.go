@@ -33,8 +33,8 @@ type options struct {
 	record string
 }
 
-// NewCommand returns the subcommand `operator`. It returns when it is told to stop (SIGTERM, SIGINT), when it loses the
-// lease, or when a file that it was started from changes; whoever runs it starts it again.
+// NewCommand returns the subcommand `operator`. The command ends on SIGTERM or SIGINT, when it loses the lease, or when a file that
+// it was started from changes. Whoever runs it starts it again.
 func NewCommand() *cobra.Command {
 	var o options
 	// The command of this configuration would ignore the lease's times in the configuration file; it is here for what it
@@ -110,7 +110,7 @@ func run(c *cobra.Command, base *controllercmd.ControllerCommandConfig, o option
 	return builder.Run(ctx, unstructured)
 }
 
-// stopContext ends when the process is told to stop, or changed is closed.
+// stopContext returns a context that ends on a stop signal, or when changed is closed.
 func stopContext(changed <-chan struct{}) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(context.Background())
 	signals := server.SetupSignalHandler()

@@ -187,7 +187,8 @@ func (out output) namespace(delayed bool) error {
 	return out.manifest("00_openshift-etcd-ns", object, public)
 }
 
-// endpoints tells API servers and the operator where etcd is. The address of a bootstrap host is an annotation, since it goes.
+// endpoints writes etcd's address for the API servers and the operator. The bootstrap host is temporary, so its address is an
+// annotation.
 func (out output) endpoints(inPlace, delayed bool, address netip.Addr) error {
 	object := &corev1.ConfigMap{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},

@@ -29,7 +29,7 @@ type Backup struct {
 	Proved bool
 }
 
-// Member is what a member tells of its data.
+// Member is what a member reports about its data.
 type Member struct {
 	// Runs: etcd runs on this host.
 	Runs facts.Fact
@@ -97,8 +97,8 @@ func (s Situation) isDue() bool {
 	return true
 }
 
-// Late says that a node has missed backups, whatever it tells itself; the zero Finding if it has not. newest is when its last good one was made; zero
-// if it has none.
+// Late says that a node has missed backups, whatever the node itself reports. It returns the zero Finding if the node has missed
+// none. newest is the time of its last good backup; zero if it has none.
 func Late(now time.Time, node string, newest time.Time) reason.Finding {
 	if now.Sub(newest) <= 2*Every {
 		return reason.Finding{}

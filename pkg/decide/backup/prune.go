@@ -8,9 +8,9 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// Prune returns the names of the backups that go after a new one was read back. The new one always stays, and the last one that
-// was restored in a trial goes only if there is no room for two (invariant I14). A finding says that the new one takes more than
-// all of them may.
+// Prune returns the names of the backups to delete after a new one was read back. The new one always stays. The last one that was
+// restored in a trial is deleted only if there is no room for two (invariant I14). A finding says that the new one alone takes more
+// space than all backups may.
 //
 // The older the backups, the wider apart they are. With room for ten they reach back five days, with room for all eleven.
 func Prune(now time.Time, backups []Backup, made string, disk Disk, database int64) (gone []string, tight reason.Finding) {
@@ -29,7 +29,7 @@ func Prune(now time.Time, backups []Backup, made string, disk Disk, database int
 	for len(kept) > 1 && (used > disk.Bytes/Share || disk.Free < (2+Free)*database || len(kept) > Most) {
 		drop(leastMissed(kept, made))
 	}
-	// All of them seem to be too old, or of the future, while the clock is wrong. So only one goes for each new one.
+	// While the clock is wrong, all backups seem too old or from the future. So delete only one for each new one.
 	for i, b := range slices.Backward(kept) {
 		if b.Name != made && !b.Proved && (b.Time.After(now) || now.Sub(b.Time) > Oldest) {
 			drop(i)
@@ -42,8 +42,8 @@ func Prune(now time.Time, backups []Backup, made string, disk Disk, database int
 	return gone, tight
 }
 
-// Retain returns the names of the backups of a schedule that go after a new one was made: the oldest, until there are at most as many, and
-// they take at most so many bytes. Zero is no limit. The new one always stays (invariant I14).
+// Retain returns the names of a schedule's backups to delete after a new one was made. It picks the oldest until both limits, most
+// and bytes, are kept. Zero is no limit. The new one always stays (invariant I14).
 func Retain(backups []Backup, made string, most int, bytes int64) (gone []string) {
 	var used int64
 	for _, b := range backups {
@@ -61,8 +61,8 @@ func Retain(backups []Backup, made string, most int, bytes int64) (gone []string
 	return gone
 }
 
-// leastMissed returns the backup, of those from new to old, that most newer ones can stand for; of several the oldest. It is not
-// the one that was made, and the proved one only if there is no other.
+// leastMissed returns the backup with the most newer ones of at least its rank; of several, the oldest. backups is sorted from new
+// to old. It never picks the one just made, and picks the proved one only if there is no other.
 func leastMissed(backups []Backup, made string) int {
 	var least, most int
 	for i, b := range backups {

@@ -53,7 +53,7 @@ const (
 	Fail
 )
 
-// Answer returns what is done about a request, and what is told of it.
+// Answer returns what to do about a request, and what to report.
 func Answer(r Request) (Step, reason.Finding) {
 	failed := func(why string) (Step, reason.Finding) {
 		return Fail, reason.Finding{Reason: reason.RequestFailed, Other: why}

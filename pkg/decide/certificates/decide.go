@@ -11,7 +11,7 @@ import (
 
 // Decision is what may happen now.
 type Decision struct {
-	// NeedsProbe: the answer rests on members or API servers, and nobody has looked at them.
+	// NeedsProbe: the answer rests on members or API servers, and nobody has probed them.
 	NeedsProbe bool
 	// Make: a new signer takes the place of Newest.
 	Make bool
@@ -132,7 +132,7 @@ func (p *draft) judgeSigner() {
 	p.Make = true
 }
 
-// probedMembers asks for a look if there was none.
+// probedMembers reports whether all members were probed. It asks for a probe if there was none.
 func (p *draft) probedMembers() bool {
 	p.NeedsProbe = !p.Probed
 	if p.Probed && !p.MemberList.Holds() {
@@ -336,8 +336,8 @@ func (p *draft) judgeServers() {
 	p.ServersGetBundle = p.Newest.Stored.Fails() || p.Newest.Stored.Holds() && !slices.ContainsFunc(p.Leaves, func(l Leaf) bool { return l.Node == "" && l.Issuer != p.Newest.CA })
 }
 
-// judgeAge tells what should have been renewed long ago (rule R14.7). Certificates end with their signer at the latest, so it
-// says enough about them.
+// judgeAge reports what should have been renewed long ago (rule R14.7). Certificates expire with their signer at the latest, so if
+// the signer is late, it reports only the signer.
 func (p *draft) judgeAge() {
 	late := func(secret string, until time.Time) bool {
 		if until.Sub(p.Now) >= Spare {

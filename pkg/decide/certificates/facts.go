@@ -23,7 +23,7 @@ type CA string
 // value of each field says that nothing is known.
 type Facts struct {
 	Now time.Time
-	// Installed tells whether the installation has ended: until then it brings the signers.
+	// Installed says whether the installation has ended: until then it brings the signers.
 	Installed facts.Fact
 
 	// Secret is the name of the one with Newest. People delete it to have another signer.
@@ -41,7 +41,7 @@ type Facts struct {
 	// Leaves are the certificates that there should be.
 	Leaves []Leaf
 
-	// Probed: Members and APIServers were looked at. MemberList is True if Members has everybody, and APIServerList likewise.
+	// Probed: Members and APIServers were probed. MemberList is True if Members has everybody, and APIServerList likewise.
 	Probed                    bool
 	MemberList, APIServerList facts.Fact
 	Members                   []Member
@@ -85,7 +85,7 @@ type Member struct {
 	Trusts []CA
 	// Answers: it has answered a request with a certificate of Newest.
 	Answers facts.Fact
-	// Serves are the issuers of all that it presents, to clients and to other members; empty for what was not seen. Current tells
+	// Serves are the issuers of all that it presents, to clients and to other members; empty for what was not seen. Current says
 	// whether that is what is stored.
 	Serves  []CA
 	Current facts.Fact
@@ -95,7 +95,7 @@ type Member struct {
 type APIServer struct {
 	// Name is what people call it, such as "the API server on node a".
 	Name string
-	// Trusts are the CAs in the bundle that it began with; nobody, if there is a newer revision of it. So whom it trusts tells
-	// that it has the present certificate as well.
+	// Trusts are the CAs in the bundle that it started with; empty if it has a newer revision to take. So a server that trusts
+	// anybody also has the present certificate.
 	Trusts []CA
 }

@@ -29,7 +29,7 @@ func ParsePeerURL(object, raw string) (netip.Addr, error) {
 	}
 	value := raw
 	if i := strings.LastIndexByte(raw, '@'); i >= 0 {
-		// What stands before it may be a password.
+		// The text before it may be a password.
 		value = "..." + raw[i:]
 	}
 	return netip.Addr{}, &InputError{Object: object, Field: "peerURLs", Value: value, Problem: problem,
@@ -126,8 +126,8 @@ func PeerAddresses(label string, urls []string) ([]netip.Addr, error) {
 
 // PeerAddressOfFamily returns the one of a Node's addresses that an etcd member on it uses: the first of the family of
 // serviceNetworks[0], where serviceNetworks is status.serviceNetwork of Network cluster in CIDR notation (rule R11). It
-// is invalid, without an error, when the Node has no address of that family. A family that cannot be told is an
-// *InputError: an address of the wrong family would be in a peer URL for good (rule R5.5).
+// is invalid, without an error, when the Node has no address of that family. If the family is unknown, the error is an *InputError:
+// an address of the wrong family would stay in a peer URL for good (rule R5.5).
 func PeerAddressOfFamily(addresses []netip.Addr, serviceNetworks []string) (netip.Addr, error) {
 	want, err := isIPv4Network(serviceNetworks)
 	if err != nil {

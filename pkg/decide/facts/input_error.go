@@ -11,7 +11,7 @@ import (
 type InputError struct {
 	// Object holds the text: "ConfigMap cluster-config-v1 in kube-system".
 	Object string
-	// Field is where in Object it stands: "status.serviceNetwork[0]".
+	// Field is the path of the value in Object: "status.serviceNetwork[0]".
 	Field string
 	// Value is the text that was found there; empty when nothing was. It may be as hostile and as long as its author
 	// liked. A secret must not be put here.

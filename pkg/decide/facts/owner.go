@@ -1,6 +1,6 @@
 package facts
 
-// OwnerState tells how well a member's owner is known.
+// OwnerState says how well a member's owner is known.
 type OwnerState uint8
 
 // The values of OwnerState.
@@ -15,7 +15,7 @@ const (
 	OwnerAmbiguous
 )
 
-// Owner is what rule R3 tells of one member.
+// Owner is what rule R3 says about one member.
 type Owner struct {
 	State OwnerState
 	// Machine is the owner when State is OwnerFound, else nil.
@@ -49,7 +49,7 @@ func (n *Node) Lost() bool {
 	return n != nil && (n.Present.Fails() || n.Present.Holds() && n.Ready.Fails())
 }
 
-// resolveOwner applies rule R3. With a Machine API that is known not to be functional it looks at Nodes alone
+// resolveOwner applies rule R3. With a Machine API that is known not to be functional it uses Nodes alone
 // (rule R2.3).
 func (v *View) resolveOwner(m *Member) Owner {
 	if len(m.PeerAddresses) == 0 || !v.NodeList.Holds() {
@@ -75,8 +75,8 @@ func (v *View) resolveOwner(m *Member) Owner {
 
 const maxClaimsWithoutHeap = 4
 
-// claims returns the Machines that could own m. A name counts as a claim when nobody claims by address, and for a
-// Machine that has no address left to claim with: its nodeRef is then all that tells whose member this was.
+// claims returns the Machines that could own m. A name counts as a claim if no Machine claims by address. It also counts for a
+// Machine that has no address left: only its nodeRef still shows which member it had.
 func (v *View) claims(m *Member, into []*Machine) []*Machine {
 	for _, machine := range v.SortedMachines {
 		if v.claimsByAddress(machine, m) {
@@ -174,7 +174,7 @@ func (v *View) withNode(m *Member, o Owner) Owner {
 }
 
 // nodeNameOf returns the Node of a member (rule R3): the one that nodeRef names, if it has the member's name or address;
-// else the one that has the address. Where neither can be seen, nodeRef or the name tells; nodeRef only if no other Node
+// else the one that has the address. If neither is visible, nodeRef or the name decides. nodeRef decides only if no other Node
 // could have the address unseen (invariant I4).
 func (v *View) nodeNameOf(m *Member, machine *Machine) NodeName {
 	ref := NodeName("")
@@ -244,8 +244,8 @@ func (v *View) machineWhere(is func(*Machine) bool) (machine *Machine, matches i
 	return machine, matches
 }
 
-// Hosting tells whether a Machine hosts any member, from the owners of a member list that was read (rules R3, R4.4).
-// False is told only if every member is known to belong elsewhere, or to nobody.
+// Hosting reports whether a Machine hosts any member, from the owners of a member list that was read (rules R3, R4.4).
+// It returns False only if every member is known to belong elsewhere, or to nobody.
 func (v *View) Hosting(machine *Machine) (Fact, *Member) {
 	if !v.MemberList.Holds() || v.Contradiction != "" {
 		return Unknown, nil

@@ -33,7 +33,7 @@ type Snapshot struct {
 	// Leader is the member that a quorum of voters named as leader in their status; 0 when unknown.
 	Leader MemberID
 
-	// MachineAPI tells whether the Machine API is functional (rule R2).
+	// MachineAPI says whether the Machine API is functional (rule R2).
 	MachineAPI Fact
 	// MachineList is true when Machines holds every control-plane Machine: the informer has synced.
 	MachineList Fact
@@ -50,17 +50,17 @@ type Snapshot struct {
 	Desired Desired
 	// Topology is status.controlPlaneTopology of Infrastructure cluster.
 	Topology Topology
-	// ExternalEtcd tells, for DualReplica, whether the etcd outside the cluster has taken over: condition
+	// ExternalEtcd says, for DualReplica, whether the etcd outside the cluster has taken over: condition
 	// ExternalEtcdHasCompletedTransition of the etcd resource. Not read for other topologies.
 	ExternalEtcd Fact
-	// BootstrapComplete tells whether ConfigMap bootstrap in kube-system says "status: complete".
+	// BootstrapComplete says whether ConfigMap bootstrap in kube-system says "status: complete".
 	BootstrapComplete Fact
 	// BootstrapHostJoins: the bootstrap host becomes a node of the control plane once its member is gone.
 	BootstrapHostJoins bool
-	// VersionCurrent tells whether ClusterOperator etcd reports the version that this operator ships; false during an
+	// VersionCurrent says whether ClusterOperator etcd reports the version that this operator ships; false during an
 	// upgrade (rule R7.5).
 	VersionCurrent Fact
-	// UnsafeNonHA tells whether useUnsupportedUnsafeNonHANonProductionUnstableEtcd is set in
+	// UnsafeNonHA says whether useUnsupportedUnsafeNonHANonProductionUnstableEtcd is set in
 	// spec.unsupportedConfigOverrides.
 	UnsafeNonHA bool
 
@@ -74,7 +74,7 @@ type Snapshot struct {
 	// NodeStatuses are status.nodeStatuses of the etcd resource.
 	NodeStatuses []NodeStatus
 
-	// APIServers tells whether kubeapiservers.operator.openshift.io/cluster exists; unknown while it has no node statuses.
+	// APIServers says whether kubeapiservers.operator.openshift.io/cluster exists; unknown while it has no node statuses.
 	APIServers Fact
 	// APIServerNodes are its status.nodeStatuses.
 	APIServerNodes []APIServerNode
@@ -93,15 +93,15 @@ type Snapshot struct {
 	// Defragmenting is the member that says that it defragments, or that this operator has taken for that; 0 for none. It does
 	// not answer meanwhile, so nothing else may take a member away (rule R18.2).
 	Defragmenting MemberID
-	// MayDefragment tells whether people let the operator defragment.
+	// MayDefragment says whether people let the operator defragment.
 	MayDefragment Fact
-	// VotersAgree tells whether the healthy voters hold the same data and the same member list, since the last of them began to run
+	// VotersAgree says whether the healthy voters hold the same data and the same member list, since the last of them began to run
 	// what it runs (rule R15.7). If not, Deviation says whose differ.
 	VotersAgree Fact
 	Deviation   string
 }
 
-// Health is what this pass's probe of a member through its own endpoint told (docs/rules.md, "healthy").
+// Health is the result of this pass's probe of a member through its own endpoint (docs/rules.md, "healthy").
 type Health uint8
 
 // The values of Health. HealthUnknown is whatever is neither of the others: the probe did not run, or it failed while
@@ -146,7 +146,7 @@ type Member struct {
 	UnhealthyFor time.Duration
 	// CannotServe is true when the endpoint itself answered the probe, with an error that says it cannot serve.
 	CannotServe Fact
-	// Corrupt and NoSpace tell whether the member has that alarm.
+	// Corrupt and NoSpace say whether the member has that alarm.
 	Corrupt, NoSpace Fact
 	// AppliedIndex is the raft index that the member has applied, from its status; 0 when unknown.
 	AppliedIndex uint64
@@ -155,12 +155,12 @@ type Member struct {
 	// Version and DatabaseBytes are from the member's status, for reports; empty and 0 when unknown.
 	Version       string
 	DatabaseBytes int64
-	// Fragmented tells whether it is worth while to defragment the database (see IsFragmented).
+	// Fragmented says whether it is worth while to defragment the database (see IsFragmented).
 	Fragmented Fact
 	// DefragmentedLately: it is too early to defragment the member again.
 	DefragmentedLately bool
 
-	// AddressClaimed tells whether a Node of any label, or (with a functional Machine API) a Machine of any role, has
+	// AddressClaimed says whether a Node of any label, or (with a functional Machine API) a Machine of any role, has
 	// one of the member's addresses; false only after live reads.
 	AddressClaimed Fact
 	// UnclaimedFor is how long every observation found AddressClaimed false; 0 when it is not.
@@ -237,15 +237,15 @@ type Node struct {
 	Etcd EtcdPod
 }
 
-// EtcdPod is the state of a node's etcd static pod as its mirror pod tells it.
+// EtcdPod is the state of a node's etcd static pod as its mirror pod reports it.
 type EtcdPod struct {
-	// Present tells whether the pod exists.
+	// Present says whether the pod exists.
 	Present Fact
 	// ContainerRunning and ContainerReady speak of the container named etcd alone.
 	ContainerRunning, ContainerReady Fact
 	// Ready is the Ready condition of the pod.
 	Ready Fact
-	// Revision is the revision that the pod was made from, which its label tells; 0 when unknown.
+	// Revision is the revision that the pod was made from, read from its label; 0 when unknown.
 	Revision int
 	// LostData is the member that has lost its data on this host, as the host says now (see SayLostData); 0 for none.
 	// DataDamaged: there are some, and nobody can read them.
@@ -258,10 +258,10 @@ type NodeStatus struct {
 	Node NodeName
 	// Current and Target are revisions; 0 when unset.
 	Current, Target int
-	// Installing tells whether an installer pod may still change what runs on the node, with or without a Target: it has not
+	// Installing says whether an installer pod may still change what runs on the node, with or without a Target: it has not
 	// ended, also if it is being deleted, or it has, and the etcd pod is still of an older revision.
 	Installing Fact
-	// SameEtcd tells whether the latest revision has the image of etcd that the node runs already.
+	// SameEtcd says whether the latest revision has the image of etcd that the node runs already.
 	SameEtcd Fact
 	// Unfit: no install can begin there now. The last one failed a moment ago, or the node has no certificates yet.
 	Unfit bool
@@ -295,7 +295,7 @@ type Guard struct {
 // PodPhase is the phase of a pod.
 type PodPhase string
 
-// The phases that decisions look at; a pod in any other is finished.
+// The phases that decisions distinguish; a pod in any other is finished.
 const (
 	PodPending PodPhase = "Pending"
 	PodRunning PodPhase = "Running"
@@ -312,7 +312,7 @@ type Budget struct {
 	DisruptionsAllowed int
 }
 
-// DesiredSource tells where a desired replica count comes from.
+// DesiredSource says where a desired replica count comes from.
 type DesiredSource string
 
 // The sources of Desired, as explain prints them.

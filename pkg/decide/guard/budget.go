@@ -140,10 +140,9 @@ func (p *draft) leavingVoter() *facts.Machine {
 	return nil
 }
 
-// guardsWithoutVote are the nodes whose guard is, or may become, available although no healthy vote stands behind it:
-// readiness is local (rule R7.2), so it can be there before the vote, and outlast it. The guard of a member that stays
-// counts whether it is ready or not, and from before it is made: a drain that waits would pass between its becoming ready
-// and a budget that counts it.
+// guardsWithoutVote returns the nodes whose guard is, or may become, available without a healthy voter. Readiness is local (rule
+// R7.2), so a guard can be ready before its member votes, and after. The guard of a member that stays counts even before it is
+// ready or created. Otherwise a waiting drain could pass after the guard turns ready and before the budget counts it.
 func (p *draft) guardsWithoutVote() []facts.NodeName {
 	var nodes []facts.NodeName
 	for i := range p.nodes {

@@ -10,8 +10,8 @@ import (
 //	R7.5  A single replica has neither. While topology, caches or versions are in doubt, nothing is deleted or lowered,
 //	      except a guard that blocks an upgrade.
 //	R7.2  The budget leaves at most one eviction, and none while a vote is missing, about to leave, or about to restart.
-//	R7.1  A guard stands on each node that hosts a voter, or a learner about to become one.
-//	R7.4  A guard that stands for no vote is deleted, so that it cannot hold up a drain or be counted as a vote.
+//	R7.1  A guard runs on each node that hosts a voter, or a learner about to become one.
+//	R7.4  A guard without a voter is deleted, so that it cannot hold up a drain or be counted as a vote.
 func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
 
 // DecideView is Decide for a Snapshot whose View exists already. It keeps and changes nothing of v.

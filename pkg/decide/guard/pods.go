@@ -94,10 +94,9 @@ func (p *draft) judgeCreate(n *guardedNode) Pod {
 	return Pod{Action: PodCreate, Finding: reason.Finding{Reason: reason.CreatingGuard}}
 }
 
-// judgeVoterGuard: rule R7.4. The guard of a lost vote on a cordoned node goes, since the drain that is under way there
-// must not wait for it: the budget counts it as one that stands for no vote, and would never let it go. A finished guard,
-// or one that is not as wanted, is deleted and made anew, but only on a node that is known not to be cordoned: elsewhere
-// none would be made.
+// judgeVoterGuard applies rule R7.4. It deletes the guard of a lost voter on a cordoned node, so that the drain there can end. The
+// budget counts that guard as one without a voter, and would never allow its eviction. A finished or outdated guard is replaced,
+// but only on a node that is known not to be cordoned: elsewhere no new guard would be created.
 func (p *draft) judgeVoterGuard(n *guardedNode) Pod {
 	lost := n.voter.Health == facts.Unhealthy && n.voter.UnhealthyFor >= lostVoteAfter
 	switch {
@@ -137,9 +136,9 @@ func (p *draft) judgeLostVote(n *guardedNode) Pod {
 	return deleted(reason.GuardOfLostVote)
 }
 
-// judgeRemake: while a guard is away, its node could be drained unnoticed. So none is made anew during an install, one
-// goes at a time, a Ready one only while the others are Ready, only beside a quorum of other votes (where a vote can be
-// spared at all), and only once no drain can begin (rule R7.4).
+// judgeRemake decides whether a guard may be replaced now (rule R7.4). While a guard is away, its node could be drained unnoticed.
+// So guards are replaced one at a time, never during an install, and only once no drain can begin. A Ready guard is replaced only
+// while the others are Ready. The other voters must be a quorum, if the topology can spare a voter at all.
 func (p *draft) judgeRemake(n *guardedNode, pod Pod) Pod {
 	verdict := notRemade(reason.GuardRemakeWaits)
 	healthy, possible := p.votesBeside(n)

@@ -10,7 +10,7 @@ import (
 // Decide returns, for every control-plane Machine, what happens to its hook (rule R4).
 //
 //	R2.2, R2.3  While the Machine API is not known to be functional, hooks are left alone.
-//	R3          A nodeRef that the Machine contradicts is told of.
+//	R3          A nodeRef that the Machine contradicts is reported.
 //	R4.1, R4.2  A Machine that is not deleting gains the hook, or has its owner repaired.
 //	R4.3        A deleting Machine never gains it, whoever removed it: that is the escape hatch.
 //	R4.4        A deleting Machine loses it when, and only when, no member is owned by it (invariant I8); nothing else

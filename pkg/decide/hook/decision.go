@@ -19,7 +19,7 @@ const (
 // Decision holds one verdict for every control-plane Machine, by name.
 type Decision struct {
 	Machines []Verdict
-	// Warnings are findings that a condition must tell at once (rule R4.7).
+	// Warnings are findings that a condition must report at once (rule R4.7).
 	Warnings []Verdict
 }
 

@@ -38,7 +38,7 @@ type Decision struct {
 	// Refused are the alternatives that were considered and not taken, removals first, then promotions, then adds, each
 	// kind by name.
 	Refused []Refusal
-	// Warnings are findings that a condition must tell although they are not what the decision waits for.
+	// Warnings are findings that a condition must report although they are not what the decision waits for.
 	Warnings []Warning
 	// Endpoints says what becomes of ConfigMap etcd-endpoints.
 	Endpoints Endpoints

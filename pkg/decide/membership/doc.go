@@ -5,7 +5,7 @@
 //	remove.go    may this member be removed: dead, orphaned, learner
 //	replaced.go  may this healthy voter be removed, now that its Machine is deleting
 //	mend.go      may this voter be removed and join again, since its data are lost
-//	order.go     which of several goes first
+//	order.go     which of several is removed first
 //	promote.go   may this learner vote
 //	add.go       does this node get a member
 //	decide.go    one of them is chosen

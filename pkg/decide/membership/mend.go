@@ -13,8 +13,8 @@ const (
 	mendDamagedAfter = 5 * time.Minute
 )
 
-// hasLostData: the member stays, and its host says that its data are lost or damaged. A kubelet that is not heard may tell what
-// was so long ago.
+// hasLostData: the member stays, and its host says that its data are lost or damaged. The node must be Ready, since the last report
+// of a silent kubelet may be stale.
 func hasLostData(m *facts.HostedMember) bool {
 	return !m.IsHealthy() && !m.Leaves() && m.NodePresent() && m.Node.Ready.Holds() && m.Node.Etcd.LostData == m.ID
 }

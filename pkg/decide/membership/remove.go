@@ -17,7 +17,7 @@ const (
 	orphanByNodesAloneAfter = 10 * time.Minute
 )
 
-// considerRemovals judges every member that could have to go.
+// considerRemovals judges every member that may have to be removed.
 func (p *draft) considerRemovals() {
 	for _, m := range p.SortedMembers {
 		switch {
@@ -96,7 +96,7 @@ func unresolved(m *facts.HostedMember) reason.Finding {
 	return reason.Finding{}
 }
 
-// explainStaying says why an unhealthy voter is not removed while nobody asked for its Machine to go.
+// explainStaying says why an unhealthy voter is not removed while its Machine is not deleting.
 func (p *draft) explainStaying(m *facts.HostedMember) {
 	if m.Learner || m.IsHealthy() {
 		return

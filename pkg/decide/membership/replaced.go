@@ -12,8 +12,8 @@ import (
 // apiServerEndpoints is how many of the voters that would remain each API server must know (rule R6.2).
 const apiServerEndpoints = 2
 
-// considerReplaced judges a healthy voter whose Machine is deleting (rules R6.2 and R6.3). It goes once the voters that
-// remain are as many as desired and all healthy, and everybody who connects to them knows them. Nothing else holds it (L1).
+// considerReplaced judges a healthy voter whose Machine is deleting (rules R6.2 and R6.3). The voter is removed once the remaining
+// voters are as many as desired, all healthy, and known to all their clients. Nothing else holds it (L1).
 // ConfigMap etcd-endpoints is asked last, since it follows what was found before (rule R13.9).
 func (p *draft) considerReplaced(m *facts.HostedMember) {
 	no := firstObjection(m, p.removalsMayBegin, p.stayingVotersHealthy, p.replacementVotes, p.remainingVotersHealthy)
@@ -28,8 +28,8 @@ func (p *draft) considerReplaced(m *facts.HostedMember) {
 }
 
 // planEndpoints decides whether ConfigMap etcd-endpoints drops voter m before m is removed. Each change of it restarts the API
-// servers. If m can go now, it is dropped, of several the one that goes first (rule R6.6). If it goes soon, the ConfigMap stays
-// as it is, as long as it names voters enough for rule R6.2 without m.
+// servers. If m can be removed now, it is dropped; of several such voters, the first to be removed (rule R6.6). If m will be
+// removed soon, the ConfigMap stays as it is, as long as it names enough voters for rule R6.2 without m.
 func (p *draft) planEndpoints(m *facts.HostedMember, now bool) {
 	switch {
 	case now && (p.next == nil || p.orderOf(m).compare(p.orderOf(p.next)) < 0):
@@ -46,7 +46,7 @@ func (p *draft) endpointsLackOne() bool {
 	})
 }
 
-// stayingVotersHealthy is asked before a replacement is. While a voter that nobody asked to go is not healthy, nobody becomes
+// stayingVotersHealthy is asked before a replacement is. While a voter that stays is not healthy, nobody becomes
 // a voter beside it (rules R5.1 and R5.2), so a person has to see to that one first.
 func (p *draft) stayingVotersHealthy(m *facts.HostedMember) reason.Finding {
 	for _, other := range p.SortedMembers {
@@ -97,7 +97,7 @@ func (p *draft) noInstallInFlight(m *facts.HostedMember) reason.Finding {
 	return reason.Finding{}
 }
 
-// installInFlight: a node of which no status tells otherwise may be on its way to another revision.
+// installInFlight: a node may be on its way to another revision, unless its status says otherwise.
 func (p *draft) installInFlight(node facts.NodeName) bool {
 	return !slices.ContainsFunc(p.NodeStatuses, func(s facts.NodeStatus) bool { return s.Node == node && !s.InFlight() })
 }

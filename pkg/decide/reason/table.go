@@ -322,7 +322,7 @@ type Entry struct {
 	Rule Rule
 	// Group is the heading under which docs/reasons.md lists it.
 	Group string
-	// Message says what is so, Unblock what would change it. {subject}, {other}, {have} and {need} stand for the fields of
+	// Message says what is so, Unblock what would change it. {subject}, {other}, {have} and {need} are replaced by the fields of
 	// a Finding.
 	Message, Unblock string
 	// DegradedAfter is how long the same finding may last before it counts as Degraded (rule R9.2); 0 means for ever.

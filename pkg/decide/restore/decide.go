@@ -18,9 +18,9 @@ type Host struct {
 	Runs facts.Fact
 	// Lost: a person says that the host is switched off.
 	Lost bool
-	// Revision is that of its data; 0 if it does not tell.
+	// Revision is that of its data; 0 if it reports none.
 	Revision int64
-	// Recorded is the highest revision that it has on record, of whichever cluster; 0 if it does not tell.
+	// Recorded is the highest revision that it has on record, of whichever cluster; 0 if it reports none.
 	Recorded int64
 }
 
@@ -95,7 +95,7 @@ func Decide(s Situation) Decision {
 	return Decision{Step: Restore, Why: []reason.Finding{{Reason: reason.RestorePossible}}}
 }
 
-// Newest returns the highest revision that any host remembers, and the hosts that may know a higher one and do not tell.
+// Newest returns the highest revision that any host remembers, and the hosts that may know a higher one but are silent.
 func Newest(s Situation) (revision int64, silent []string) {
 	revision = max(s.Revision, s.Recorded)
 	for _, h := range s.Others {

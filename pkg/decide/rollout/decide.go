@@ -68,8 +68,8 @@ func (p *draft) readNodes() {
 	slices.SortFunc(p.nodes, func(a, b revisionNode) int { return cmp.Compare(a.Node, b.Node) })
 }
 
-// isCurrent: the node needs no installer pod (rule R13.4, L5). What runs counts, whoever wrote its manifest; without a pod the
-// node status tells, unless the manifest is lost. A restored API server may know older revisions than the one that runs.
+// isCurrent: the node needs no installer pod (rule R13.4, L5). The pod that runs counts, whoever wrote its manifest. Without a pod
+// the node status counts, unless the manifest is lost. A restored API server may know older revisions than the one that runs.
 func (p *draft) isCurrent(n *revisionNode) bool {
 	switch {
 	case n.Target != 0:
@@ -95,7 +95,7 @@ func (n *revisionNode) isReady() bool {
 // landed: the kubelet has replaced the etcd pod by that of the target revision. There is nothing left to take back.
 func (n *revisionNode) landed() bool { return n.Target != 0 && n.pod.Revision == n.Target }
 
-// voterOn tells whether a node hosts a voter: known only from a member list that was read, with every voter's node known
+// voterOn reports whether a node hosts a voter: known only from a member list that was read, with every voter's node known
 // (invariant I4).
 func (p *draft) voterOn(name facts.NodeName) (facts.Fact, *facts.HostedMember) {
 	return p.memberOn(name, false)
@@ -347,7 +347,7 @@ func (p *draft) plan(d *Decision, next *revisionNode) {
 	}
 }
 
-// disagreement says why a node must not get another etcd yet (rule R15.7); the zero Finding if nothing stands against it. An image
+// disagreement says why a node must not get another etcd yet (rule R15.7); the zero Finding if it may get one. An image
 // that is not known may be another one. A voter that is down waits too: the others can be compared without it.
 func (p *draft) disagreement(n *revisionNode) (why reason.Finding) {
 	switch {
@@ -385,7 +385,7 @@ func (p *draft) whyNone(d *Decision) reason.Finding {
 	return reason.Finding{Reason: reason.WaitingForRevision, Have: p.LatestRevision}
 }
 
-// stable: rule R8.4 as node statuses tell it, less the nodes that are lost for good (rule R6.8).
+// stable applies rule R8.4 to the node statuses. It ignores nodes that are lost for good (rule R6.8).
 func (p *draft) stable() facts.Fact {
 	if p.LatestRevision <= 0 || len(p.nodes) == 0 {
 		return facts.Unknown

@@ -15,8 +15,8 @@ const OldestOfPod = "3.6.0"
 // upgrades have them. Before 3.5.26, removed members come back in 3.6. Before 3.6.11, members may not get on with those of 3.7.
 var repaired = map[int]int{5: 26, 6: 11}
 
-// First returns the version of etcd that all members must run before one of them may get another version: steps go from one minor
-// version to the next, and never back (rule R15.7). It is empty if nothing stands in between. An error names what is no version.
+// First returns the version of etcd that all members must run before one of them may get next; empty if none is needed first. etcd
+// steps from one minor version to the next, and never back (rule R15.7). An error names the argument that is not a version.
 func First(runs, next string) (string, error) {
 	var from, to version
 	if err := from.read(runs); err != nil {

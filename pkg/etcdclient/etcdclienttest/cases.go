@@ -544,7 +544,7 @@ func defragmented(s *suite) {
 	s.takeSent()
 	s.want(etcdclient.ErrIsCopied, defragment)
 	s.wantNothingSent()
-	// Somebody else does not look first, and then gives up.
+	// Another client defragments without checking first, and then gives up.
 	careless, err := s.Dial(list.Find(subject).ClientURLs, s.TLS().Load)
 	if err != nil {
 		s.Fatal(err)

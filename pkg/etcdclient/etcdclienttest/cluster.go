@@ -280,7 +280,7 @@ func (c *Cluster) Damage(t testing.TB, id facts.MemberID) {
 	c.alter(t, id, func(n *node) { n.damage++ })
 }
 
-// MarkCorrupt raises CORRUPT for a member, or for member 0, which is none, as etcd does when it cannot tell whose data are
+// MarkCorrupt raises CORRUPT for a member, or for member 0, which is none, as etcd does when it cannot decide whose data are
 // right.
 func (c *Cluster) MarkCorrupt(t testing.TB, id facts.MemberID) {
 	t.Helper()

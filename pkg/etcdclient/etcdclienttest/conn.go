@@ -179,7 +179,7 @@ func (c *conn) handshake(ctx context.Context, host *node) error {
 		<-accepted
 		return err
 	}
-	// In TLS 1.3 the client is done before the server has looked at its certificate.
+	// In TLS 1.3 the client is done before the server has checked its certificate.
 	return <-accepted
 }
 

@@ -94,7 +94,7 @@ type suite struct {
 	sent []string
 	// asked counts all calls that left the client.
 	asked int
-	// before runs before a change goes to the member, beforeList once before the next list from an endpoint.
+	// before runs before a change is sent to the member, beforeList once before the next list from an endpoint.
 	before     func()
 	beforeList map[string]func()
 }
@@ -172,8 +172,8 @@ func isPassing(err error) bool {
 	return false
 }
 
-// meanings are all of which an error of the client has one. That a member answers nobody is a reason that may stand
-// behind another meaning.
+// meanings are the sentinel errors of the client; each of its errors matches one. ErrNoAnswer is not listed, since it may be the
+// cause of another one.
 var meanings = []error{
 	etcdclient.ErrCannotServe, etcdclient.ErrLearnerCannotServe, etcdclient.ErrOtherMember,
 	etcdclient.ErrUnstarted, etcdclient.ErrNoEndpoint, etcdclient.ErrClosed, etcdclient.ErrSetChanged,
@@ -215,7 +215,7 @@ func (s *suite) probes(list etcdclient.MemberList) map[facts.MemberID]etcdclient
 	return of
 }
 
-// didServe returns an error unless the member served and told its status.
+// didServe returns an error unless the member served and reported its status.
 func didServe(p etcdclient.Probe) error {
 	switch {
 	case p.Err != nil:
@@ -332,7 +332,7 @@ func (s *suite) startLearner(through facts.MemberID) facts.MemberID {
 	return id
 }
 
-// recording is a Conn that tells which changes go where.
+// recording is a Conn that records where each change is sent.
 type recording struct {
 	etcdclient.Conn
 	suite *suite

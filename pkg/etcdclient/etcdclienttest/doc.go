@@ -1,7 +1,7 @@
 // Package etcdclienttest has a cluster in memory that refuses what etcd refuses, and the suite that both it and real
 // etcd processes pass.
 //
-// The fake stands where etcd and the network are: behind etcdclient.Conn. A test uses the same etcdclient.Client as the
+// The fake replaces etcd and the network, behind etcdclient.Conn. A test uses the same etcdclient.Client as the
 // operator does, with the fake's Dialer, so what the Client itself keeps (deadlines, the list before a change, whom a
 // removal is asked of) is never faked. Its errors are the very values that etcd's client returns.
 //

@@ -68,7 +68,7 @@ func readDatabase(file io.ReaderAt, size int64, do func(bucket string, key, valu
 
 // findRoot returns the root of the newest state that was written completely.
 func (d *database) findRoot() (uint64, error) {
-	// The second of both is at the end of the first page, whose size only they tell.
+	// There are two meta pages. The second begins where the first page ends, but only they record the page size. So try each size.
 	head := make([]byte, pageHead+metaLength)
 	var root, newest uint64
 	for offset := int64(0); offset <= maxPage; offset = max(2*offset, minPage) {

@@ -8,6 +8,6 @@
 //	resources.go  what static pods need
 //	take.go       makes one backup
 //	encrypt.go    encrypts it
-//	keep.go       makes one an hour, and tells of the newest
+//	keep.go       makes one an hour, and reports the newest
 //	try.go        restores one a day in a trial
 package backup

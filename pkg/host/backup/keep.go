@@ -31,7 +31,7 @@ const (
 	mostStored = 10
 )
 
-// Status is what a host tells of its backups.
+// Status is what a host reports about its backups.
 type Status struct {
 	// Newest is the last that was read back.
 	Newest *Manifest `json:"newest,omitempty"`
@@ -48,9 +48,8 @@ type Outcome struct {
 	Remedy  string        `json:"remedy"`
 }
 
-// Keep makes backups until ctx ends, each in a folder of its own, and deletes those that have to go. Once a day it restores one in a
-// trial.
-// Whatever is wrong, it goes on: a container that ends makes the pod of a healthy member look unready.
+// Keep makes backups until ctx ends, each in a folder of its own, and prunes old ones. Once a day it restores one in a trial. No
+// error ends it: a container that ends makes the pod of a healthy member unready.
 func Keep(ctx context.Context, c Config, folder string) {
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS})
 	defer client.Close()

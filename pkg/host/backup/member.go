@@ -33,7 +33,7 @@ type source struct {
 	copy          func(ctx context.Context, to io.Writer) error
 	// defragmenting is the name of a member that does; empty for none.
 	defragmenting string
-	// allHealthy tells whether every member is a healthy voter.
+	// allHealthy reports whether every member is a healthy voter.
 	allHealthy func(ctx context.Context) facts.Fact
 }
 

@@ -45,7 +45,7 @@ type Config struct {
 	Restore func(ctx context.Context, b Backup, folder string) error
 	// TryEvery is the time between two of these trials; zero for a day.
 	TryEvery time.Duration
-	// Now tells the time of a backup.
+	// Now returns the time of a backup.
 	Now func() time.Time
 	// Log takes a line for each step.
 	Log io.Writer

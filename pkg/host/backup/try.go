@@ -26,7 +26,7 @@ const (
 	checkDuringTrial = 10 * time.Second
 )
 
-// Trial is what a host tells of its trial restores.
+// Trial is what a host reports about its trial restores.
 type Trial struct {
 	// Proved is the name of the last backup that was restored, and At when that was.
 	Proved string    `json:"proved,omitempty"`
@@ -102,7 +102,7 @@ func (c Config) restoreAside(ctx context.Context, from source, b Backup, work st
 	return err
 }
 
-// areAllHealthy tells whether every member is a healthy voter.
+// areAllHealthy reports whether every member is a healthy voter.
 func (c Config) areAllHealthy(ctx context.Context, client *etcdclient.Client) facts.Fact {
 	list, err := client.MemberList(ctx, []string{c.Endpoint})
 	if err != nil {

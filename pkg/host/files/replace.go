@@ -133,7 +133,7 @@ func write(path string, content []byte, mode fs.FileMode) error {
 	return errors.Join(err, file.Chmod(mode), file.Sync(), file.Close())
 }
 
-// Exists reports whether something is at path, or may be: what cannot be looked at counts as there.
+// Exists reports whether something is at path, or may be: a path that cannot be checked counts as existing.
 func Exists(path string) bool {
 	_, err := os.Lstat(path)
 	return !errors.Is(err, fs.ErrNotExist)
@@ -174,7 +174,7 @@ func replaceEach(fresh, path string) error {
 	return errors.Join(err, Sync(path))
 }
 
-// Make makes a folder below root. Nobody but root can look into it, or into those on the way to it.
+// Make makes a folder below root. Only the root user can read it, or the folders that lead to it.
 func Make(root, path string) error {
 	err := os.MkdirAll(path, private)
 	for ; err == nil && path != root; path = filepath.Dir(path) {

@@ -116,7 +116,7 @@ func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
 	return others, nil
 }
 
-// recorded asks a host for the highest revision that it has on record; 0 if it does not tell.
+// recorded asks a host for the highest revision that it has on record; 0 if it reports none.
 func (r *restoring) recorded(ctx context.Context, address string) int64 {
 	var record start.Revision
 	if config, err := r.TLS.Load(); err == nil {

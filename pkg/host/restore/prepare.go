@@ -66,7 +66,7 @@ func (r *restoring) try(ctx context.Context, work string) error {
 	if r.data.Cluster != 0 {
 		replaced = append(replaced, r.data.Cluster)
 	}
-	// If nobody tells, the operator tells the other hosts where they belong.
+	// If the old cluster does not answer, the operator later writes on the other hosts which cluster they belong to.
 	if earlier, err := r.client.Replaced(ctx, []string{r.Endpoint}); err == nil {
 		replaced = append(replaced, earlier...)
 	}

@@ -68,7 +68,7 @@ type restoring struct {
 	last, first start.Revision
 	// stored returns the revision of the present data, which take long to read.
 	stored func() int64
-	// newest is the highest revision that any host remembers, and silent are those that did not tell.
+	// newest is the highest revision that any host remembers, and silent are those that reported none.
 	newest int64
 	silent []string
 	// size is that of the snapshot, and need what the restore takes of the disk.

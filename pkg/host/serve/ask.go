@@ -11,7 +11,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
-// port is where a host tells of its member, also while etcd does not run.
+// port is where a host reports on its member, also while etcd does not run.
 const port = "9980"
 
 // Ask reads one of the Files that another host answers with.

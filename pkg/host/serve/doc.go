@@ -1,3 +1,3 @@
-// Package serve answers on the network for what etcd tells on its host only: health for the probes of guard pods, metrics for
-// whoever has a certificate for them (rules R12.4, R14.4). Ask is for whoever wants to know what another host remembers.
+// Package serve offers on the network what etcd serves only on its host: health for the probes of guard pods, and metrics for
+// whoever has a certificate for them (rules R12.4, R14.4). Ask fetches what another host remembers.
 package serve

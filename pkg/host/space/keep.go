@@ -15,7 +15,7 @@ import (
 
 const (
 	checkEvery = time.Minute
-	// hurry is the time between two looks while etcd is full. It is also how long clients keep the past that they have seen.
+	// hurry is the time between two checks while etcd is full. It is also how long clients keep the past that they have seen.
 	hurry = 5 * time.Second
 	// patience is how long a member may write its database anew.
 	patience = 15 * time.Minute
@@ -23,19 +23,19 @@ const (
 	rest = 5 * time.Minute
 )
 
-// keeper looks after the member at an endpoint on this host.
+// keeper frees space for the member at an endpoint on this host.
 type keeper struct {
 	client   *etcdclient.Client
 	endpoint string
 	log      io.Writer
-	// revision is that of the last look at a full etcd; 0 for none.
+	// revision is etcd's revision at the last check that found it full; 0 for none.
 	revision int64
 	// logged is the last step in the log. No defragmentation begins before retryAt.
 	logged  defrag.RoomStep
 	retryAt time.Time
 }
 
-// Keep looks after the member at an endpoint until ctx ends.
+// Keep frees space for the member at an endpoint whenever etcd is full, until ctx ends.
 func Keep(ctx context.Context, files etcdclient.TLSFiles, endpoint string, log io.Writer) {
 	k := &keeper{client: etcdclient.New(etcdclient.Config{TLS: files}), endpoint: endpoint, log: log}
 	defer k.client.Close()

@@ -11,10 +11,10 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
 
-// damage are the last words of an etcd that cannot go on with its data: acknowledged entries are missing at the end of its log, the log
-// was changed, or the database is gone or cannot be read. Only the leader may know of the first, so no look at the data finds it. What
-// clients write can be in a log too. At the beginning of a line it is only where the container runtime cuts a long one; that costs a
-// needless report.
+// damage matches the last log lines of an etcd that cannot use its data: its raft log lacks acknowledged entries at the end or was
+// changed, or the database is gone or unreadable. Only the leader may know of missing entries, so no check of the data finds them.
+// Text from clients can appear in the container's log too. It begins a line only where the container runtime splits a long one;
+// that costs a needless report.
 var damage = regexp.MustCompile(`(?m)^(?:\S+ std(?:out|err) [FP] )?(?:panic: assertion failed: Page|fatal error: fault|` +
 	`\{"level":"(?:panic|fatal)".*(?:Was the raft log corrupted|state\.commit \d+ is out of range|crc mismatch|invalid database|failed to find database snapshot))`)
 

@@ -21,7 +21,7 @@ const (
 	SetAside Step = "SetAside"
 	// Wait decides again in a moment. The operator, or the others' return, changes the facts.
 	Wait Step = "Wait"
-	// Report waits as well, and then ends the program, so that the kubelet tells the operator the reason.
+	// Report waits as well, and then ends the program, so that the kubelet passes the reason to the operator.
 	Report Step = "Report"
 	// Stop ends the program with its reason: only a person can change the facts.
 	Stop Step = "Stop"
@@ -62,7 +62,7 @@ type Situation struct {
 	// Replaced: the cluster that answers has taken the place of the one that the data are of.
 	Replaced bool
 	// Later and Silent are other hosts, if no endpoint gave a list and this host was away for long: one that has later data of another
-	// cluster, and one that does not tell.
+	// cluster, and one that does not answer.
 	Later, Silent string
 	// Disabled: a person does not want etcd to start with these data.
 	Disabled bool
@@ -81,7 +81,7 @@ const noQuorum = "; if quorum is lost for good, quorum-restore.sh names the host
 //
 //  1. If the disk is not mounted, the directory in its place is empty or has old data. A voter that starts on it has
 //     forgotten what it acknowledged.
-//  2. With data that a person has disabled, etcd does not start again. They go when another cluster takes their place.
+//  2. With data that a person has disabled, etcd does not start again. They are set aside when another cluster takes their place.
 //  3. With data and nobody to ask, etcd starts at once, unless a backup may have been restored on another host meanwhile. So hosts that
 //     are switched on together need no person.
 //  4. Data are set aside only if the cluster that this host belongs to says that their member is gone, or that it has taken the
@@ -125,7 +125,7 @@ func (s Situation) withData() Decision {
 }
 
 func (s Situation) withoutData() Decision {
-	// The host may have another address now. Data that are damaged can still tell whose they are.
+	// The host may have another address now. Damaged data can still name their member.
 	i := slices.IndexFunc(s.List.Members, func(m etcdclient.Member) bool { return m.ID == s.Data.Member || slices.Contains(m.PeerURLs, s.PeerURL) })
 	switch {
 	case i >= 0 && s.List.Members[i].Started():

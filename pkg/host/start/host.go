@@ -23,7 +23,7 @@ const (
 
 // Cluster is what the operator leaves on a host for the member to start with.
 type Cluster struct {
-	// ID is the id of the cluster that this host belongs to, in hexadecimal; empty while nobody has told.
+	// ID is the id of the cluster that this host belongs to, in hexadecimal; empty while it is unknown.
 	ID string `json:"id,omitempty"`
 	// Endpoints are client URLs of members.
 	Endpoints []string `json:"endpoints"`
@@ -31,7 +31,7 @@ type Cluster struct {
 	Former []string `json:"former,omitempty"`
 }
 
-// Revision tells how far the data on a host are. Scripts of the operator that OpenShift ships today read it too, and have given the
+// Revision says how far the data on a host are. Scripts of the operator that OpenShift ships today read it too, and have given the
 // names; only maxRevision is new.
 type Revision struct {
 	ClusterID    uint64            `json:"clusterId"`
@@ -44,7 +44,7 @@ type Revision struct {
 
 // started is what the member leaves for its next start, in started.json.
 type started struct {
-	// Address is the host's, for a start without an API server to tell it.
+	// Address is the host's. It is used for a start when no API server provides it.
 	Address string `json:"address"`
 	// Mount: the data directory was a mount of its own.
 	Mount bool `json:"mount"`
@@ -80,7 +80,7 @@ func isOwnMount(mountinfo, folder string) (bool, error) {
 	return own, lines.Err()
 }
 
-// unescape reads the octal codes that stand for blanks in the names of mounts.
+// unescape reads the octal codes that encode blanks in the names of mounts.
 func unescape(name string) string {
 	if plain, err := strconv.Unquote(`"` + strings.ReplaceAll(name, `"`, `\"`) + `"`); err == nil {
 		return plain

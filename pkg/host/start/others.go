@@ -18,15 +18,15 @@ import (
 // doubt is how long etcd must be away before a backup may have been restored elsewhere, and how long silent hosts are waited for.
 const doubt = 5 * time.Minute
 
-// reported is what a host has told last, and when. One that never has was asked first then.
+// reported is a host's last answer and its time. If the host has never answered, at is when it was first asked.
 type reported struct {
 	Revision
 	at time.Time
 }
 
-// askOthers finds out whether these data may go on without a list of members. Hosts that were lost when a backup was restored, and come
-// back together, could otherwise have a quorum of the old cluster (rule R17.1). What a host has told counts until it tells something
-// else: one answer that is lost must not revive that cluster.
+// askOthers finds out whether etcd may start on these data without a member list. Hosts that were lost when a backup was restored
+// could otherwise come back together and form a quorum of the old cluster (rule R17.1). A host's last answer counts until it gives
+// another: one lost answer must not revive that cluster.
 func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard map[string]reported, s *Situation, endpoints []string) {
 	now := c.Now()
 	// The last entry seems to be of the future if the clock went back. That proves nothing.

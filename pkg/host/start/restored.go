@@ -67,7 +67,7 @@ func takeRestored(ctx context.Context, directory, hostFolder string) error {
 			func() error { return files.Sync(former) },
 			func() error { return move(fresh, present) },
 			func() error { return files.Sync(directory) },
-			// From now on it tells others nothing about this host.
+			// The host is no longer disabled, and must not report that it is.
 			func() error { return remove(filepath.Join(hostFolder, DisabledFile)) },
 		}, steps...)
 	}

@@ -30,8 +30,8 @@ const (
 type Config struct {
 	// Name is that of the node, which its member has as well.
 	Name string
-	// Addresses are the node's. The member has the first that Family, IPv4 or IPv6, allows; if nobody could tell one, it has the
-	// one of its last start.
+	// Addresses are the node's. The member gets the first that Family, IPv4 or IPv6, allows. If none is known, it keeps the address
+	// of its last start.
 	Addresses []string
 	Family    string
 	// DataDirectory is etcd's. HostFolder holds what the host remembers, and must not be on the same disk.
@@ -108,7 +108,7 @@ func rest(ctx context.Context) {
 	}
 }
 
-// observe reads the facts. heard has what other hosts have told before. unheard is why no member list was read; an error is one that a
+// observe reads the facts. heard has the earlier answers of other hosts. unheard is why no member list was read; an error is one that a
 // person has to see to.
 func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard map[string]reported) (s Situation, last started, unheard, err error) {
 	var cluster Cluster

@@ -59,7 +59,7 @@ func end(pid int) error {
 	return err
 }
 
-// isMember tells whether a command line is that of the control plane's etcd. A host may run others, for hosted clusters.
+// isMember reports whether a command line is that of the control plane's etcd. A host may run others, for hosted clusters.
 func isMember(line []byte) bool {
 	arguments := bytes.Split(line, []byte{0})
 	return filepath.Base(string(arguments[0])) == "etcd" && slices.ContainsFunc(arguments, func(a []byte) bool {

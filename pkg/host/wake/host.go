@@ -160,7 +160,7 @@ func (h *host) judge(certificates []string) error {
 		if !h.lasts(certificate) || !ours {
 			h.old = append(h.old, path)
 		}
-		// One from the signer tells that this was begun before.
+		// A certificate from the signer shows that an earlier run began this work.
 		expired = expired || ours || !h.lasts(certificate)
 		if ends.IsZero() || certificate.NotAfter.Before(ends) {
 			ends = certificate.NotAfter

@@ -36,7 +36,7 @@ func Signer(client tls.Certificate, now time.Time) (*x509.Certificate, error) {
 	return x509.ParseCertificate(der)
 }
 
-// haveOneKey tells whether two certificates are for the same key.
+// haveOneKey reports whether two certificates are for the same key.
 func haveOneKey(a, b *x509.Certificate) bool {
 	return bytes.Equal(a.RawSubjectPublicKeyInfo, b.RawSubjectPublicKeyInfo)
 }

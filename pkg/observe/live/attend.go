@@ -151,7 +151,7 @@ func (a *attendance) end(m *etcdclient.Member) {
 	delete(a.attended, attendedAs(m))
 }
 
-// attendedAs tells a member from another, and from itself at another place.
+// attendedAs returns a key that differs between members, and changes when a member's address does.
 func attendedAs(m *etcdclient.Member) string {
 	return strings.Join(append([]string{m.ID.String()}, slices.Sorted(slices.Values(m.ClientURLs))...), " ")
 }

@@ -41,7 +41,7 @@ type source[T any] struct {
 	watch     func(context.Context, metav1.ListOptions) (watch.Interface, error)
 	// client is what list and watch ask; it may say that it does not know how to stream a list.
 	client any
-	// facts returns what an object tells the operator. A change that leaves it alone wakes nobody.
+	// facts returns what the operator uses of an object. A change that leaves it alone wakes nobody.
 	facts func(*T) any
 	// trim drops what nobody reads; nil for nothing.
 	trim func(*T)
@@ -269,7 +269,7 @@ func (c *cached[T]) OnUpdate(before, after any) {
 // OnDelete implements cache.ResourceEventHandler.
 func (c *cached[T]) OnDelete(any) { c.changed() }
 
-// identity tells an object from another of its name, and from itself once it is being deleted.
+// identity returns a key that differs between objects of the same name, and changes when the object's deletion begins.
 func (c *cached[T]) identity(object *T) any {
 	accessor, err := meta.Accessor(object)
 	if err != nil {

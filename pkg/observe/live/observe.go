@@ -25,7 +25,7 @@ type observation struct {
 	reread map[any]reading
 }
 
-// Observe looks at the cluster once. It takes as long as etcd's slowest member and the live reads do, each of which has a
+// Observe reads the cluster once. It takes as long as etcd's slowest member and the live reads do, each of which has a
 // deadline of its own; whatever cannot be read by then, or before ctx ends, is unknown and among the Faults.
 func (o *Observer) Observe(ctx context.Context) observe.Observation {
 	l := observation{Observer: o, began: o.Clock.Now(), configs: o.configs}

@@ -31,7 +31,7 @@ type Config struct {
 	// OperatorVersion is the version that the operator ships, which ClusterOperator etcd must report (rule R7.5); empty
 	// when it is not known.
 	OperatorVersion string
-	// GuardOutdated tells whether image, probe, host name or service account of a guard pod differ from the wanted ones
+	// GuardOutdated reports whether image, probe, host name or service account of a guard pod differ from the wanted ones
 	// (rule R7.4). Nil: none does.
 	GuardOutdated func(*corev1.Pod) bool
 	// Memory counts how long something was observed; nil for a new one that begins with this Observer.
@@ -61,8 +61,8 @@ func New(config Config) *Observer {
 	return o
 }
 
-// OnChange has changed called whenever an object begins, changes or ceases to tell something that a Snapshot holds or
-// the operator obeys, when a cache begins or ceases to know its objects, and when a voter that served ceases to be there.
+// OnChange registers changed. It is called when an object changes in something that a Snapshot holds or the operator obeys, when a
+// cache begins or ceases to know its objects, and when a voter that served is gone.
 // Heartbeats and other changes that carry no fact call nobody. changed must return quickly; call OnChange before Start.
 func (o *Observer) OnChange(changed func()) {
 	o.mu.Lock()
@@ -89,7 +89,7 @@ func (o *Observer) Start(ctx context.Context) {
 }
 
 // WaitForCaches returns when all caches know their objects, or that there are none, and at the latest when ctx ends. A
-// pass made before that is safe, but tells people that everything is unknown. It reports whether all do.
+// pass made before that is safe, but reports that everything is unknown. It reports whether all do.
 func (o *Observer) WaitForCaches(ctx context.Context) bool {
 	err := wait.PollUntilContextCancel(ctx, 50*time.Millisecond, true, func(context.Context) (bool, error) {
 		return !slices.ContainsFunc(o.known, func(known func() bool) bool { return !known() }), nil

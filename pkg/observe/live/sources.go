@@ -50,7 +50,7 @@ type caches struct {
 	backups                *cached[configv1alpha1.Backup]
 
 	runs []func(context.Context)
-	// known tell, one for each cache, whether it knows its objects, or that there are none.
+	// known has one function for each cache. It reports whether the cache knows its objects, or that there are none.
 	known []func() bool
 	// ask have the API server list the objects of one cache each.
 	ask []func(context.Context) (of any, now reading)
@@ -142,7 +142,7 @@ func (o *Observer) newCaches() caches {
 	return c
 }
 
-// factsOf is what objects alone tell.
+// factsOf returns the facts that follow from objects alone.
 func (o *Observer) factsOf(objects observe.Objects) any {
 	facts, problems := observe.Snapshot(
 		observe.Pass{Objects: objects, OperatorVersion: o.OperatorVersion, GuardOutdated: o.GuardOutdated}, observe.ElapsedMemory())

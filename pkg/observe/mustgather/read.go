@@ -28,7 +28,7 @@ import (
 type Gathered struct {
 	Objects observe.Objects
 	Etcd    observe.Etcd
-	// At is when it was gathered; zero when no file tells.
+	// At is when it was gathered; zero when no file records that.
 	At time.Time
 	// OperatorVersion is the version that ClusterVersion wants; empty when it was not read.
 	OperatorVersion string
@@ -270,7 +270,7 @@ func (g *gathering) objects() observe.Objects {
 		*into = append(*into, m)
 	}
 	if g.files["Machine"] == 0 {
-		// The capability alone tells whether there is a Machine API (rule R2).
+		// The capability alone decides whether there is a Machine API (rule R2).
 		o.Machines.Complete, o.OtherMachines.Complete = facts.False, facts.False
 	}
 	version := o.ClusterVersion.Value

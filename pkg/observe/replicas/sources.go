@@ -32,7 +32,7 @@ var (
 )
 
 // FromConfigMap returns the number of control-plane replicas that ConfigMap cluster-config-v1 in kube-system asks for:
-// controlPlane.replicas, plus arbiter.replicas if there is an arbiter (rule R1.1). exists tells whether the ConfigMap is
+// controlPlane.replicas, plus arbiter.replicas if there is an arbiter (rule R1.1). exists says whether the ConfigMap is
 // there, data is its data. The error is a *facts.InputError; the caller then keeps the value that it had (see Keep).
 func FromConfigMap(exists bool, data map[string]string) (int, error) {
 	text, found := data[installConfigKey]

@@ -28,11 +28,11 @@ const (
 	current  = "EtcdBackupsCurrent"
 	fillsUp  = "EtcdDatabaseFillsUp"
 
-	// pace is the least time between two questions to a host, which looks after its backups once a minute.
+	// pace is the least time between two questions to a host, which checks its backups once a minute.
 	pace = time.Minute
 )
 
-// Ask returns what the host with an address tells of its backups.
+// Ask returns what the host with an address reports about its backups.
 type Ask func(ctx context.Context, address string) (backup.Status, error)
 
 // AskHosts asks with the operator's certificate.
@@ -50,7 +50,7 @@ type controller struct {
 	*pass.Operator
 	ask   Ask
 	asked time.Time
-	// reported is what each node told last.
+	// reported is what each node last reported.
 	reported map[facts.NodeName]backup.Status
 	// current is the condition that names the last good backup of each node.
 	current operatorv1.OperatorCondition
@@ -122,7 +122,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	return r
 }
 
-// askAll asks all hosts at the same time. Of one that does not answer, what it told before counts, until that is too old.
+// askAll asks all hosts at the same time. If a host does not answer, its last report counts until it is too old.
 func (c *controller) askAll(ctx context.Context, hosts map[facts.NodeName]string) {
 	reported := map[facts.NodeName]backup.Status{}
 	var mu sync.Mutex
@@ -151,7 +151,7 @@ func (c *controller) askAll(ctx context.Context, hosts map[facts.NodeName]string
 // findings are what a host waits for, in its own words.
 func findings(node string, status *backup.Status) (lines []pass.Line) {
 	for _, reported := range []backup.Outcome{status.Outcome, status.Trial.Outcome} {
-		// Whatever never is Degraded goes on by itself, or somebody else tells of it.
+		// Skip Reasons that never turn Degraded: they pass by themselves, or are reported elsewhere.
 		if entry, _ := reason.Lookup(reported.Reason); entry.DegradedAfter > 0 {
 			lines = append(lines, pass.Line{
 				Reason: string(reported.Reason), Text: fmt.Sprintf("node %s: %s (to unblock: %s)", node, reported.Message, reported.Remedy),

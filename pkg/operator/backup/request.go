@@ -40,7 +40,7 @@ const (
 	backups = "/var/lib/etcd-auto-backup"
 	// encryptFor is an annotation of Backups and EtcdBackups, with the public keys that their files are encrypted for.
 	encryptFor = "etcd.openshift.io/encrypt-for"
-	// again is the time between two looks at a pod that makes a backup.
+	// again is the time between two checks of a pod that makes a backup.
 	again = 5 * time.Second
 )
 
@@ -48,7 +48,7 @@ const (
 type RequestConfig struct {
 	EtcdBackups operatorclient.EtcdBackupInterface
 	Pods        corev1client.PodsGetter
-	// AllPods are cached ones of namespace openshift-etcd, and Synced tells whether that cache was filled.
+	// AllPods are cached ones of namespace openshift-etcd, and Synced reports whether that cache was filled.
 	AllPods corelisters.PodLister
 	Synced  func() bool
 	// OperatorImage is that of the pods.
@@ -164,7 +164,7 @@ func stateOf(pod *corev1.Pod) (decide.PodState, string) {
 
 func podName(b *operatorv1alpha1.EtcdBackup) string { return "etcd-backup-" + string(b.UID) }
 
-// make makes the pod. It goes with the EtcdBackup, the backup stays.
+// make makes the pod. The pod is deleted with the EtcdBackup; the backup stays.
 func (c *requests) make(ctx context.Context, b *operatorv1alpha1.EtcdBackup, node facts.NodeName, schedules []configv1alpha1.Backup) error {
 	pod, err := c.pod(b, node)
 	if err != nil {

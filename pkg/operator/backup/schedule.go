@@ -120,7 +120,7 @@ func (c *schedules) ask(ctx context.Context, b *configv1alpha1.Backup, at time.T
 	return nil
 }
 
-// forget deletes the EtcdBackups that nobody looks at any more. What they have made stays.
+// forget deletes the older EtcdBackups of a schedule. Their backups stay.
 func (c *schedules) forget(ctx context.Context, made []operatorv1alpha1.EtcdBackup) error {
 	if len(made) <= answers {
 		return nil

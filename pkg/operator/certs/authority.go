@@ -96,7 +96,7 @@ func (r *reconciler) changes(a *authority) bool {
 	return newest != nil && (inUse == nil || !newest.Config.Certs[0].Equal(inUse.Config.Certs[0]))
 }
 
-// judge asks the core about an authority. Members are looked at only if the answer rests on them, or one does not serve what is
+// judge asks the core about an authority. It probes the members only if the answer rests on them, or if one does not serve what is
 // stored.
 func (r *reconciler) judge(ctx context.Context, a *authority, p *pass.Pass) *judged {
 	j := &judged{authority: a, facts: r.factsOf(a), known: r.known(a)}

@@ -32,7 +32,7 @@ const (
 
 	// probeAgain is how long a copy in another namespace may be lost: nobody watches those.
 	probeAgain = 5 * time.Minute
-	// limit bounds a look with all that it writes.
+	// limit bounds one reconciliation, including its writes.
 	limit = time.Minute
 )
 
@@ -46,15 +46,15 @@ type controller struct {
 	meet Meet
 	// served are the certificates that members presented last, by the Secret that has theirs.
 	served map[string]*x509.Certificate
-	// changed: something may be stored in another way than at the last look.
+	// changed: a Secret or a bundle may have changed since the last reconciliation.
 	changed atomic.Bool
-	// leaves and result are those of the last look, which is good until then.
+	// leaves and result come from the last reconciliation. They are valid up to the time in until.
 	leaves []leaf
 	result pass.Result
 	until  time.Time
 }
 
-// New returns the controller. The informers are those of openshift-etcd; they only tell when to look.
+// New returns the controller. The informers are those of openshift-etcd; they only trigger a reconciliation.
 func New(o *pass.Operator, kube kubernetes.Interface, informers informers.SharedInformerFactory, meet Meet) pass.Controller {
 	c := &controller{Operator: o, core: kube.CoreV1(), apps: kube.AppsV1(), meet: meet, served: map[string]*x509.Certificate{}}
 	for _, informer := range []cache.SharedIndexInformer{informers.Core().V1().Secrets().Informer(), informers.Core().V1().ConfigMaps().Informer()} {
@@ -71,7 +71,7 @@ func New(o *pass.Operator, kube kubernetes.Interface, informers informers.Shared
 	return pass.Controller{Name: Name, Act: c.act}
 }
 
-// note has the next pass look, and asks for it.
+// note asks for a pass, and makes that pass reconcile.
 func (c *controller) note(object any) {
 	if configMap, ok := object.(*corev1.ConfigMap); ok && !slices.Contains(bundles, configMap.Name) {
 		return
@@ -113,7 +113,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	return r.Result
 }
 
-// clocksAgree reports whether most kubelets that are heard have told a time near now (rule R14.6). A certificate that was
+// clocksAgree reports whether most kubelets that are not silent have reported a time near now (rule R14.6). A certificate that was
 // issued by a wrong clock would cut off its member.
 func clocksAgree(now time.Time, nodes []corev1.Node) bool {
 	heard, agree := 0, 0

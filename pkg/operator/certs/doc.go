@@ -2,7 +2,7 @@
 // CAs that members trust, and what each member and client presents. Names, annotations and contents are those of the operator
 // that OpenShift shipped before, so that either can take over from the other without issuing anything anew.
 //
-//	controller.go  when to look at what is stored, and the order of the steps
+//	controller.go  when to check what is stored, and the order of the steps
 //	authority.go   signers and bundles
 //	leaf.go        certificates of members and clients
 //	wake.go        goes on after a sleep in which all of them expired

@@ -57,7 +57,7 @@ func (managed) GetOperatorStateWithQuorum(context.Context) (*operatorv1.Operator
 	return &operatorv1.OperatorSpec{ManagementState: operatorv1.Managed}, nil, "", nil
 }
 
-// memory stands for the API server: it keeps what is written to openshift-etcd.
+// memory replaces the API server: it keeps what is written to openshift-etcd.
 type memory struct {
 	corev1client.CoreV1Interface
 	secrets    map[string]*corev1.Secret

@@ -177,7 +177,7 @@ func put[T metav1.Object](ctx context.Context, o *pass.Operator, to objects[T], 
 	return written, nil
 }
 
-// failed words the error of a write. If somebody else was faster, the next look decides anew.
+// failed words the error of a write. If somebody else was faster, the next reconciliation decides anew.
 func failed(verb string, object metav1.Object, err error) error {
 	if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
 		return pass.Outdated("somebody else wrote " + object.GetName() + " meanwhile")

@@ -16,8 +16,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// wake goes on from what a person did on hosts after all certificates had expired (rule R14.8). It reports whether the pass may go
-// on: certificates that are issued take the key along that tells whom hosts trust.
+// wake continues from what a person did on hosts after all certificates had expired (rule R14.8). It reports whether the pass may
+// continue. Issuing certificates too early would overwrite the key that identifies the signer that hosts trust.
 func (r *reconciler) wake(ctx context.Context, a *authority, p *pass.Pass) bool {
 	newest, inUse := r.signerIn(a.signer), r.signerIn(a.inUse())
 	if !r.expired(newest) && !r.expired(inUse) {

@@ -72,7 +72,7 @@ func New(config Config) factory.Controller {
 	}
 }
 
-// errNoAnswer stands for the error of a list that has not come back.
+// errNoAnswer is the error of a list that has not come back.
 var errNoAnswer = errors.New("the API server has not answered")
 
 // unhurried is an informer that nobody waits for: library-go ends the process when a cache is not filled within ten minutes,
@@ -105,7 +105,7 @@ func (c controller) Run(ctx context.Context, workers int) {
 // listers is what an observer reads.
 type listers struct {
 	configMaps corelisters.ConfigMapNamespaceLister
-	// listed tells whether configMaps holds what there is; until then refusal tells why not.
+	// listed reports whether configMaps was filled. Until then, refusal says why not.
 	listed  func() bool
 	refusal func() error
 	managed func() bool

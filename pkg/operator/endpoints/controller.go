@@ -121,8 +121,8 @@ func (c *controller) forgetBootstrap(ctx context.Context, p *pass.Pass) (wrote b
 	return true, nil
 }
 
-// confirmLeaving is the second look before a voter that still votes is no longer named (rules R10.2, R13.9). If it is not
-// removed after all, the next pass names it again.
+// confirmLeaving decides again on live facts before the ConfigMap drops a member that still votes (rules R10.2, R13.9). If the
+// member is not removed after all, the next pass puts it back.
 func (c *controller) confirmLeaving(ctx context.Context, p *pass.Pass) error {
 	now, err := c.Confirm(ctx, p)
 	if err == nil && now.Membership.Endpoints != p.Membership.Endpoints {

@@ -3,6 +3,6 @@
 // right (rule R6.2).
 //
 // It is written only from a member list that was read right before. If the list or one address cannot be read, it stays. Each
-// change restarts the API servers, so a voter that is replaced goes in the same change that brings the new one (rule R13.9):
+// change restarts the API servers, so one change drops the replaced voter and adds the new one (rule R13.9):
 // pkg/decide/membership says when.
 package endpoints

@@ -16,7 +16,7 @@ import (
 // Name is the controller's name.
 const Name = "ExplanationController"
 
-// pace is the least time between two looks at the document: while a machine is replaced, nearly every pass says something
+// pace is the least time between two updates of the document: while a machine is replaced, nearly every pass says something
 // else.
 const pace = 5 * time.Second
 
@@ -24,7 +24,7 @@ type controller struct {
 	*pass.Operator
 	configMaps corev1client.ConfigMapInterface
 	looked     time.Time
-	// failed is what the last look ended with.
+	// failed is the error of the last update.
 	failed error
 }
 

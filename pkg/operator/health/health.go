@@ -24,7 +24,7 @@ const longestRunning = "workqueue_longest_running_processor_seconds"
 
 // Loop is what makes passes.
 type Loop interface {
-	// LastFinished tells when a pass ended last; zero when none has.
+	// LastFinished returns when the last pass ended; zero when none has.
 	LastFinished() time.Time
 }
 

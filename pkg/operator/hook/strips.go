@@ -154,7 +154,7 @@ func (h *history) line() pass.Line {
 		line.Text += "; who does it is unknown"
 		return line
 	}
-	// managedFields tell who last set something, never who took something away, so that no one can be left out.
+	// managedFields record who last set a field, never who removed one. So every manager is a candidate.
 	line.Text += "; who takes it away is not recorded; those who have written to the Machine, the latest first: " + strings.Join(h.candidates, ", ")
 	return line
 }

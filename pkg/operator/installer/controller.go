@@ -41,7 +41,7 @@ type Config struct {
 	ConfigMaps corelisters.ConfigMapLister
 	Secrets    corelisters.SecretLister
 	AllPods    corelisters.PodLister
-	// Synced tells whether the caches were filled: what is not in an empty one may be there.
+	// Synced reports whether the caches were filled: what is not in an empty one may be there.
 	Synced func() bool
 	// OperatorImage is that of the installer pods.
 	OperatorImage string

@@ -2,7 +2,7 @@
 // when is decided in pkg/decide/rollout.
 //
 //	plan.go        what follows from that and from the installer pods that are there
-//	controller.go  does it if a second look says the same
+//	controller.go  does it if live facts give the same plan
 //	conditions.go  what others read of it
 //	pod.go         the installer pods
 //	files.go       replaces old files that have no revision

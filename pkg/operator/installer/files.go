@@ -26,7 +26,7 @@ const (
 )
 
 // refresh brings what has no revision to a host whose copy is old (rule R13.10): leaf certificates, CAs for the next start,
-// the program that starts etcd; and the list of members to a host whose etcd waits for one. The newest pod that did so tells
+// the program that starts etcd; and the list of members to a host whose etcd waits for one. The newest pod that did so records
 // what the host has. One host comes after the other, and etcd goes on running meanwhile.
 func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) {
 	pods, err := c.AllPods.Pods(namespace).List(labels.Everything())

@@ -33,7 +33,7 @@ const (
 	installLimit = 5 * time.Minute
 )
 
-// plan is what a pass asks for. Two looks that give equal plans agree.
+// plan is what a pass asks for. Two observations that give equal plans agree.
 type plan struct {
 	// Statuses are those of all nodes, as they should be.
 	Statuses []operatorv1.NodeStatus
@@ -55,7 +55,7 @@ type installerPod struct {
 
 type event struct{ Reason, Message string }
 
-// planner makes a plan of one look.
+// planner makes a plan from one observation.
 type planner struct {
 	plan
 	pods    []corev1.Pod
@@ -64,7 +64,7 @@ type planner struct {
 	now     time.Time
 }
 
-// planFrom says what follows from a look at the cluster.
+// planFrom says what follows from one observation of the cluster.
 func planFrom(p *pass.Pass, now time.Time) plan {
 	status := &p.Objects.Etcd.Value.Status
 	w := planner{pods: p.Objects.Pods.Items, latest: status.LatestAvailableRevision, rollout: &p.Rollout, now: now}
@@ -123,7 +123,7 @@ func (w *planner) staysDown(s *operatorv1.NodeStatus) bool {
 	return true
 }
 
-// isStuck: an installer pod that has not ended after so long, for want of an image perhaps, has failed. It goes with the
+// isStuck: an installer pod that has not ended within installLimit has failed, perhaps for want of an image. It is deleted with the
 // leftovers, since the next one has another name.
 func (w *planner) isStuck(pod *corev1.Pod) bool {
 	return isUnfinished(pod) && !w.now.Before(pod.CreationTimestamp.Add(installLimit))
@@ -182,7 +182,7 @@ func (w *planner) install(s *operatorv1.NodeStatus) {
 	}
 }
 
-// isFormer: the kubelet still tells of the etcd pod from before an install. It has the manifest, and to write that again would
+// isFormer: the kubelet still reports the etcd pod from before an install. It has the manifest, and to write that again would
 // change nothing. A pod that began later is from another manifest, which somebody put there.
 func isFormer(etcd, installer *corev1.Pod) bool {
 	return etcd != nil && etcd.CreationTimestamp.Time.Before(finishedAt(installer))
@@ -253,7 +253,7 @@ func (w *planner) pod(name string) *corev1.Pod {
 	return nil
 }
 
-// runningRevision is that of the static pod that a node's kubelet tells of; 0 for none.
+// runningRevision is that of the static pod that a node's kubelet reports; 0 for none.
 func (w *planner) runningRevision(node string) int32 {
 	pod := w.pod("etcd-" + node)
 	if pod == nil {

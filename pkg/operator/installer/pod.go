@@ -145,7 +145,7 @@ func clusterFile(p *pass.Pass) (string, error) {
 	return string(content), err
 }
 
-// HasCertificates tells whether a node has all of its certificates, as far as a cache knows. Its pods would wait for them
+// HasCertificates reports whether a node has all of its certificates, as far as a cache knows. Its pods would wait for them
 // without end.
 func HasCertificates(cached corelisters.SecretLister, node facts.NodeName) bool {
 	for _, leaf := range install.Leaves {
@@ -156,7 +156,7 @@ func HasCertificates(cached corelisters.SecretLister, node facts.NodeName) bool 
 	return true
 }
 
-// digest tells one state of a node's files from another. An error names what is missing.
+// digest identifies the state of a node's files. An error names what is missing.
 func (c *controller) digest(node string) (string, error) {
 	sum := sha256.New()
 	fmt.Fprintln(sum, c.OperatorImage)

@@ -42,8 +42,8 @@ func unknown(s *facts.Snapshot) []reason.Finding {
 	return found
 }
 
-// withoutNode are the members whose Node is known not to exist although nobody asked for their Machine to go. No guard can
-// stand for such a vote (rule R7.1), and whoever deleted the Node does not learn otherwise that it is still there.
+// withoutNode returns the members whose Node is known not to exist although their Machine is not deleting. No guard can protect
+// such a voter (rule R7.1). Without this report, whoever deleted the Node would not learn that the member is still there.
 func withoutNode(s *facts.Snapshot) []reason.Finding {
 	var found []reason.Finding
 	for _, m := range facts.NewView(s).SortedMembers {
@@ -82,9 +82,9 @@ func memberConditions(s *facts.Snapshot, due []reason.Finding) []operatorv1.Oper
 	return []operatorv1.OperatorCondition{availability(view), pass.Condition(degraded, sick), pass.Condition(progressing, moving)}
 }
 
-// unreadConditions are those of a pass without a member list. What was last known stays, since one list that failed tells
-// nothing about etcd (rule R10.1), until it has lasted too long. An endpoint that says itself that it cannot serve does
-// tell something: it may be cut off from the others, and without quorum a quorum of endpoints says so.
+// unreadConditions returns the conditions of a pass without a member list. One failed list proves nothing about etcd (rule R10.1),
+// so the last known conditions stay until the failure has lasted too long. An endpoint that answers that it cannot serve is
+// evidence, though. One may be cut off from the others; if quorum is lost, a quorum of endpoints answers so.
 func unreadConditions(p *pass.Pass, known []operatorv1.OperatorCondition, tooLong bool) []operatorv1.OperatorCondition {
 	message := pass.Sentence(listIsUnknown)
 	conditions := slices.Clone(known)

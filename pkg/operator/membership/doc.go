@@ -1,6 +1,6 @@
 // Package membership carries out what pkg/decide/membership decides: it adds a learner, promotes one or removes a member, at
 // most one in each pass (invariant I2), and reports what it waits for.
 //
-// Nothing is sent unless the second look says the same, the lease is fresh, and the members are those that were judged
+// Nothing is sent unless live facts confirm the decision, the lease is fresh, and the members are those that were judged
 // (invariant I6). After a change that timed out, nothing is sent until two member lists agree: doubt.go.
 package membership

@@ -25,8 +25,8 @@ var eventOf = map[membership.Action]string{
 	membership.AddLearner: eventAdd, membership.PromoteLearner: eventPromote, membership.RemoveMember: eventRemove,
 }
 
-// record writes an event on the operator, where procedures look for it, and on the Machine that it is about, where whoever
-// replaces it looks (rule R9.5).
+// record writes an event on the operator, where procedures expect it, and on the Machine that it is about, for whoever
+// replaces that Machine (rule R9.5).
 func (c *controller) record(p *pass.Pass, machine facts.MachineName, why, message string) {
 	c.Recorder.Event(why, message)
 	if m := machineOf(p, machine); m != nil {

@@ -154,7 +154,7 @@ func collectMembers(s *facts.Snapshot, gauge gauge) {
 			}
 		}
 	}
-	// Zeros too, so that an alert can tell none from unknown.
+	// Zeros too, so that an alert can distinguish none from unknown.
 	for _, role := range roles {
 		for _, health := range healths {
 			gauge(members, float64(counts[key{role, health}]), string(role), health.String())
@@ -162,7 +162,7 @@ func collectMembers(s *facts.Snapshot, gauge gauge) {
 	}
 }
 
-// plannedWork tells for each kind whether it is going on. Alerts about members that are away wait for it (rule R19).
+// plannedWork reports for each kind whether it is going on. Alerts about members that are away wait for it (rule R19).
 func plannedWork(p *pass.Pass) map[string]bool {
 	s := &p.Snapshot
 	return map[string]bool{

@@ -67,7 +67,7 @@ func (l Line) subject() subject {
 }
 
 // Condition returns a condition that says the lines, sorted and each once; its reason is that of the first one given, which
-// is the most telling. Without lines the condition is False, as fits those of type Degraded and Progressing.
+// is the most important. Without lines the condition is False, as fits those of type Degraded and Progressing.
 func Condition(conditionType string, lines []Line) operatorv1.OperatorCondition {
 	if len(lines) == 0 {
 		return operatorv1.OperatorCondition{Type: conditionType, Status: operatorv1.ConditionFalse, Reason: asExpected}

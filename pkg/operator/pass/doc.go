@@ -5,7 +5,7 @@
 //     record each as one line of JSON (record.go).
 //   - controller.go: a Controller is one function of a pass. The rest is written once: it runs after each pass, never while the
 //     operator is not managed, and its result becomes conditions (condition.go).
-//   - operator.go: Confirm is the second look that each writer takes right before it writes (rule R10.2).
+//   - operator.go: Confirm decides again on live facts. Each writer calls it right before it writes (rule R10.2).
 //
 // No controller observes by itself, so that all of them speak about the same moment. The package judges nothing: pkg/decide
 // does. Controllers and the starter import it.

@@ -12,7 +12,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 )
 
-// InFlight tells whether the next pass is due soon: something is not known, a member is not a healthy voter, a Machine is
+// InFlight reports whether the next pass is due soon: something is not known, a member is not a healthy voter, a Machine is
 // going away, a revision is being installed, or the operator has something to do or to wait for.
 func InFlight(d *decide.Decisions) bool {
 	return unseen(&d.Snapshot) || moving(&d.Snapshot) || unfinished(d)

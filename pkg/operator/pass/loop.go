@@ -43,11 +43,11 @@ type LoopConfig struct {
 	// Record receives each pass as one line of JSON, as DecodeRecords reads it, before anybody can act on the pass. Nil:
 	// nothing is recorded.
 	Record io.Writer
-	// HookBackOff tells whether it is too early to write the hook of a Machine again (rule R4.6). Nil: it never is.
+	// HookBackOff reports whether it is too early to write the hook of a Machine again (rule R4.6). Nil: it never is.
 	HookBackOff func(machine facts.MachineName, uid string) bool
 	// Remembered add what this process remembers of its defragmentations and comparisons.
 	Remembered []func(*facts.Snapshot)
-	// HasCertificates tells whether the certificates of a node's member were issued. Nil: they were.
+	// HasCertificates reports whether the certificates of a node's member were issued. Nil: they were.
 	HasCertificates func(node facts.NodeName) bool
 }
 

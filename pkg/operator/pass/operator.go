@@ -81,8 +81,8 @@ func (o *Operator) MayWrite(ctx context.Context) error {
 	return nil
 }
 
-// Confirm is the second look right before a write (rule R10.2). It returns what the cores say of a pass once everything that
-// they rest on has been read live; the writer does what both say. What could not be read is unknown, and among the Faults.
+// Confirm decides again right before a write (rule R10.2). It reads live everything that the cores rest on, and returns their
+// decisions. The writer does only what both passes say. What could not be read is unknown, and among the Faults.
 //
 // Nothing may be written on an error: Outdated when the pass is too old or etcd's members are not those that were judged
 // (invariant I6), ErrUnmanaged, or what could not be read.

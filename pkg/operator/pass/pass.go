@@ -57,7 +57,7 @@ func (p *Pass) Unread() bool {
 	return !s.MemberList.Holds() || s.MachineAPI == facts.Unknown || s.MachineAPI.Holds() && !s.MachineList.Holds()
 }
 
-// WhyNotConfirmed returns why p, a second look, does not confirm the first: what could not be read, else Outdated.
+// WhyNotConfirmed returns why p, a result of Confirm, does not confirm the decision: what could not be read, else Outdated.
 func (p *Pass) WhyNotConfirmed() error {
 	if len(p.Faults) > 0 {
 		return errors.Join(p.Faults...)

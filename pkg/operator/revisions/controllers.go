@@ -46,7 +46,7 @@ type Config struct {
 	// Versions are those that ClusterOperator etcd reports. They change when a pass of Source says so.
 	Versions status.VersionGetter
 	Source   pass.Source
-	// LatestHasPod tells whether the latest revision of a pass has the pod that this operator makes.
+	// LatestHasPod reports whether the latest revision of a pass has the pod that this operator makes.
 	LatestHasPod func(*pass.Pass) bool
 	Recorder     events.Recorder
 }

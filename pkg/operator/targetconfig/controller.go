@@ -40,7 +40,7 @@ type controller struct {
 	restored string
 }
 
-// Etcd tells whose place the cluster has taken: *etcdclient.Client.
+// Etcd reports which clusters this one has replaced: *etcdclient.Client.
 type Etcd interface {
 	Replaced(ctx context.Context, endpoints []string) ([]uint64, error)
 }

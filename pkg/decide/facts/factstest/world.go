@@ -164,7 +164,7 @@ func Released(hosts ...Host) Edit {
 	})
 }
 
-// Unhealthy lets the probe of a member fail for the given time; nothing else tells that the member is down. If it led,
+// Unhealthy lets the probe of a member fail for the given time; nothing else shows that the member is down. If it led,
 // the first healthy voter leads now.
 func Unhealthy(h Host, unhealthyFor time.Duration) Edit {
 	return func(w *World) {
@@ -175,7 +175,7 @@ func Unhealthy(h Host, unhealthyFor time.Duration) Edit {
 }
 
 // HostDead lets a host go dark for the given time: no answer from its member, its Node NotReady, its pods not ready. What
-// its kubelet told last of containers stays.
+// its kubelet last reported about containers stays.
 func HostDead(h Host, unhealthyFor time.Duration) Edit {
 	return func(w *World) {
 		Unhealthy(h, unhealthyFor)(w)
@@ -185,7 +185,7 @@ func HostDead(h Host, unhealthyFor time.Duration) Edit {
 	}
 }
 
-// NodeGone deletes a Node, as a live read tells, with the pods and the node statuses that belong to it.
+// NodeGone deletes a Node, as confirmed by a live read, with the pods and the node statuses that belong to it.
 func NodeGone(h Host) Edit {
 	return func(w *World) {
 		*w.Node(h) = facts.Node{Name: h.Node(), Present: facts.False}
@@ -202,7 +202,7 @@ func MachineGone(h Host) Edit {
 	}
 }
 
-// Orphaned takes Machine and Node from a member, for the given time as live reads tell.
+// Orphaned takes Machine and Node from a member. Live reads have confirmed that for the given time.
 func Orphaned(h Host, unclaimedFor time.Duration) Edit {
 	return func(w *World) {
 		NodeGone(h)(w)
@@ -251,7 +251,7 @@ func Desired(replicas int) Edit {
 	})
 }
 
-// NoMachineAPI takes all Machines away and tells that the Machine API does not work.
+// NoMachineAPI takes all Machines away and records that the Machine API does not work.
 func NoMachineAPI() Edit {
 	return Facts(func(s *facts.Snapshot) { s.MachineAPI, s.Machines = facts.False, nil })
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // Complete reports an error to t for every way in which a Finding says less than its Reason's sentences want to: no rule,
-// a Reason without an entry, or a placeholder of Message or Unblock that has nothing to stand for. A count of zero can be
+// a Reason without an entry, or a placeholder of Message or Unblock that has no value. A count of zero can be
 // a fact ("0 voters are healthy"), a need of zero cannot.
 func Complete(t *testing.T, f reason.Finding) {
 	t.Helper()
