@@ -252,11 +252,14 @@ spec:
         summary: The database of etcd will be full within four hours if it goes on growing like this.
         description: *growth
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdexcessivedatabasegrowth
+    # A defragmentation is no excuse: one that fails is tried again each hour, and the two hours would never be over.
+    # Its memory is longer than that of the recorded rule, which another group may bring up to date later.
     - alert: etcdDatabaseHighFragmentationRatio
       expr: >-
         max by (node) (1 - etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd"} / etcd_mvcc_db_total_size_in_bytes{job="etcd"}
         and etcd_mvcc_db_total_size_in_bytes{job="etcd"} > 100 * 1024 * 1024) > 0.5
-        unless on () (openshift_etcd:planned_work:last15m == 1)
+        unless on () (openshift_etcd:planned_work:last15m == 1
+        unless on () max_over_time(openshift_etcd_operator_planned_work{kind="defragmentation"}[30m]) == 1)
       for: 2h
       labels: {severity: warning, namespace: openshift-etcd}
       annotations:

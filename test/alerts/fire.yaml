@@ -212,6 +212,21 @@ tests:
     eval_time: 125m
     exp_samples: [{labels: '{alertname="etcdDatabaseHighFragmentationRatio",severity="warning",node="a"}', value: 1}]
 
+- name: Each defragmentation fails, and the operator tries again after an hour.
+  interval: 1m
+  input_series:
+  - *leader
+  - *up
+  - *operator
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="a"}', values: 2e9x300}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="a"}', values: 8e8x300}
+  - {series: 'openshift_etcd_operator_planned_work{kind="defragmentation"}', values: 1x2 0x59 1x2 0x59 1x2 0x59}
+  - {series: 'openshift_etcd_operator_planned_work{kind="rollout"}', values: 0x300}
+  promql_expr_test:
+  - expr: *firing
+    eval_time: 130m
+    exp_samples: [{labels: '{alertname="etcdDatabaseHighFragmentationRatio",severity="warning",node="a"}', value: 1}]
+
 - name: Member lists and data differ.
   interval: 1m
   input_series:
