@@ -58,6 +58,35 @@ tests:
     eval_time: 32m
     exp_samples: [{labels: '{alertname="etcdMembersDown",severity="critical",node="a"}', value: 1}]
 
+- name: The member of a lost host is removed, and none takes its place.
+  interval: 1m
+  input_series:
+  - {series: 'up{job="etcd",node="a"}', values: 1x10 0x30}
+  - {series: 'etcd_server_has_leader{job="etcd",node="b"}', values: 1x40}
+  - {series: 'openshift_etcd_operator_member{member="b",role="leader",health="healthy"}', values: 1x40}
+  - {series: 'openshift_etcd_operator_member{member="c",role="voter",health="healthy"}', values: 1x40}
+  - {series: 'openshift_etcd_operator_members{role="leader",health="healthy"}', values: 1x40}
+  - {series: 'openshift_etcd_operator_members{role="voter",health="healthy"}', values: 1x40}
+  - *operator
+  promql_expr_test:
+  - expr: *firing
+    eval_time: 32m
+    exp_samples: [{labels: '{alertname="etcdMembersDown",severity="critical",node="a"}', value: 1}]
+
+- name: A learner is lost beside three healthy voters.
+  interval: 1m
+  input_series:
+  - {series: 'up{job="etcd",node="d"}', values: 1x10 0x30}
+  - {series: 'etcd_server_has_leader{job="etcd",node="b"}', values: 1x40}
+  - {series: 'openshift_etcd_operator_member{member="d",role="learner",health="unhealthy"}', values: _x11 1x30}
+  - {series: 'openshift_etcd_operator_members{role="leader",health="healthy"}', values: 1x40}
+  - {series: 'openshift_etcd_operator_members{role="voter",health="healthy"}', values: 2x40}
+  - *operator
+  promql_expr_test:
+  - expr: *firing
+    eval_time: 32m
+    exp_samples: [{labels: '{alertname="etcdMembersDown",severity="critical",node="d"}', value: 1}]
+
 - name: Two of three hosts are lost.
   interval: 1m
   input_series:

@@ -71,3 +71,19 @@ tests:
   - expr: 'openshift_etcd:membership_wait_seconds:last1d'
     eval_time: 120m
     exp_samples: [{labels: 'openshift_etcd:membership_wait_seconds:last1d{reason="WaitingForReplacementVoter"}', value: 1800}]
+
+# A drain that waits, or bare metal that is wiped. The pod on node a stays a target, and has no etcd.
+- name: The node of a replaced member stays for hours.
+  interval: 1m
+  input_series:
+  - {series: 'up{job="etcd",node="a"}', values: 1x10 0x120}
+  - {series: 'up{job="etcd",node="b"}', values: 1x130}
+  - {series: 'etcd_server_has_leader{job="etcd",node="b"}', values: 1x130}
+  - {series: 'openshift_etcd_operator_member{member="a",role="voter",health="healthy"}', values: 1x10 stale}
+  - {series: 'openshift_etcd_operator_member{member="b",role="leader",health="healthy"}', values: 1x130}
+  - {series: 'openshift_etcd_operator_members{role="leader",health="healthy"}', values: 1x130}
+  - {series: 'openshift_etcd_operator_members{role="voter",health="healthy"}', values: 3x10 2x120}
+  - {series: 'openshift_etcd_operator_planned_work{kind="replacement"}', values: 1x130}
+  - {series: openshift_etcd_operator_last_pass_timestamp_seconds, values: 0+60x130}
+  promql_expr_test:
+  - {expr: *fired, eval_time: 130m, exp_samples: []}
