@@ -15,7 +15,7 @@ import (
 // cluster of one has no better time.
 const thresholdName = "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES"
 
-// defragThreshold returns its value: the share of the database that rule R18.1 names, from 45 to 500 MiB. It is empty unless the disk has twice
+// defragThreshold returns its value: the share of the database that rule R18.1 names, and at least 45 MiB. It is empty unless the disk has twice
 // the size of the database free. etcd writes a copy to defragment, and does not start if that fails.
 func (c Config) defragThreshold() string {
 	if c.removeUnfinishedCopies() {
@@ -27,7 +27,7 @@ func (c Config) defragThreshold() string {
 		return ""
 	}
 	mebibytes := database.Size() >> 20
-	return strconv.FormatInt(min(max(mebibytes*facts.FragmentedPercent/100, 45), 500), 10)
+	return strconv.FormatInt(max(mebibytes*facts.FragmentedPercent/100, 45), 10)
 }
 
 // removeUnfinishedCopies reports whether etcd was killed while it defragmented. On a slow disk the kubelet does that, and would

@@ -7,9 +7,10 @@ import (
 	"testing"
 )
 
-// Else alert etcdDatabaseHighFragmentationRatio of a single node would outlast a restart.
-func TestASmallDatabaseIsDefragmentedAtStartToo(t *testing.T) {
-	for mebibytes, want := range map[int64]string{1: "45", 200: "90"} {
+// With more, alert etcdDatabaseHighFragmentationRatio of a single node would outlast a restart. With less, a large database would keep
+// its member away for minutes, to gain little.
+func TestADatabaseIsDefragmentedAtStartForTheSameShareAsByTheOperator(t *testing.T) {
+	for mebibytes, want := range map[int64]string{1: "45", 200: "90", 1200: "540"} {
 		c := Config{DataDirectory: t.TempDir()}
 		file := filepath.Join(c.DataDirectory, memberFolder, "snap", "db")
 		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, nil, 0o600), os.Truncate(file, mebibytes<<20)); err != nil {
