@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 	_ "time/tzdata" // The image may have none.
 
@@ -28,6 +29,8 @@ const (
 	scheduleLabel = "etcd.openshift.io/backup"
 	// answers is how many EtcdBackups of one Backup are kept, and how many backups unless it says otherwise.
 	answers = 15
+	// nameLayout follows the name of a Backup in that of an EtcdBackup.
+	nameLayout = "-20060102-1504"
 )
 
 type schedules struct {
@@ -58,7 +61,7 @@ func (c *schedules) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 		made := requestsOf(b, p.Objects.EtcdBackups.Items)
 		last := b.CreationTimestamp.Time
 		if len(made) > 0 {
-			last = made[0].CreationTimestamp.Time
+			last = timeOf(b, &made[0])
 		}
 		next, err := nextTime(b, last)
 		if err == nil && !next.After(now) {
@@ -80,6 +83,15 @@ func requestsOf(b *configv1alpha1.Backup, all []operatorv1alpha1.EtcdBackup) []o
 		return cmp.Or(y.CreationTimestamp.Compare(x.CreationTimestamp.Time), cmp.Compare(y.Name, x.Name))
 	})
 	return own
+}
+
+// timeOf returns up to when an EtcdBackup stands for its schedule. An API server whose clock is behind dates it before the time that it
+// was made for. The schedule would then ask for that time again and again, and never for a later one.
+func timeOf(b *configv1alpha1.Backup, made *operatorv1alpha1.EtcdBackup) time.Time {
+	if at, err := time.Parse(nameLayout, strings.TrimPrefix(made.Name, b.Name)); err == nil && at.After(made.CreationTimestamp.Time) {
+		return at
+	}
+	return made.CreationTimestamp.Time
 }
 
 // nextTime returns when the schedule asks for a backup after another time. Of several that were missed, one is made.
@@ -106,7 +118,7 @@ func (c *schedules) ask(ctx context.Context, b *configv1alpha1.Backup, at time.T
 	}
 	request := &operatorv1alpha1.EtcdBackup{
 		ObjectMeta: metav1.ObjectMeta{
-			Name: b.Name + at.UTC().Format("-20060102-1504"), Labels: map[string]string{scheduleLabel: b.Name},
+			Name: b.Name + at.UTC().Format(nameLayout), Labels: map[string]string{scheduleLabel: b.Name},
 			OwnerReferences: []metav1.OwnerReference{{APIVersion: configv1alpha1.GroupVersion.String(), Kind: "Backup", Name: b.Name, UID: b.UID}},
 		},
 		Spec: operatorv1alpha1.EtcdBackupSpec{PVCName: b.Spec.EtcdBackupSpec.PVCName},

@@ -12,6 +12,7 @@ import (
 	operatorclient "github.com/openshift/client-go/operator/clientset/versioned/typed/operator/v1alpha1"
 	"github.com/openshift/library-go/pkg/controller/factory"
 	"github.com/openshift/library-go/pkg/operator/events"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
 
@@ -25,11 +26,16 @@ import (
 type calendar struct {
 	operatorclient.EtcdBackupInterface
 	clock *clocktesting.FakePassiveClock
-	made  []operatorv1alpha1.EtcdBackup
+	// behind is how late the clock of the API server is.
+	behind time.Duration
+	made   []operatorv1alpha1.EtcdBackup
 }
 
 func (c *calendar) Create(_ context.Context, b *operatorv1alpha1.EtcdBackup, _ metav1.CreateOptions) (*operatorv1alpha1.EtcdBackup, error) {
-	b.CreationTimestamp = metav1.NewTime(c.clock.Now())
+	if slices.ContainsFunc(c.made, func(m operatorv1alpha1.EtcdBackup) bool { return m.Name == b.Name }) {
+		return nil, apierrors.NewAlreadyExists(operatorv1alpha1.Resource("etcdbackups"), b.Name)
+	}
+	b.CreationTimestamp = metav1.NewTime(c.clock.Now().Add(-c.behind))
 	c.made = append(c.made, *b)
 	return b, nil
 }
@@ -39,19 +45,22 @@ func (c *calendar) Delete(_ context.Context, name string, _ metav1.DeleteOptions
 	return nil
 }
 
-func TestABackupIsAskedForWhenItsScheduleSaysSo(t *testing.T) {
-	c := &calendar{clock: clocktesting.NewFakePassiveClock(factstest.Epoch)}
+// of returns a Backup with a schedule.
+func of(schedule, zone string) configv1alpha1.Backup {
+	return configv1alpha1.Backup{ObjectMeta: metav1.ObjectMeta{Name: "b", CreationTimestamp: metav1.NewTime(factstest.Epoch), Annotations: map[string]string{encryptFor: "age1"}},
+		Spec: configv1alpha1.BackupSpec{EtcdBackupSpec: configv1alpha1.EtcdBackupSpec{Schedule: schedule, TimeZone: zone, PVCName: "volume"}}}
+}
+
+// newCalendar returns one with a controller. at has that look at a Backup, and returns the names of all EtcdBackups.
+func newCalendar(t *testing.T) (c *calendar, etcd *passtest.EtcdResource, at func(time.Duration, configv1alpha1.Backup) []string) {
+	c = &calendar{clock: clocktesting.NewFakePassiveClock(factstest.Epoch)}
 	var source passtest.Source
-	etcd := passtest.NewEtcdResource(operatorv1.Managed)
+	etcd = passtest.NewEtcdResource(operatorv1.Managed)
 	operator := &pass.Operator{Source: &source, Client: etcd, Recorder: events.NewInMemoryRecorder("test", c.clock), Clock: c.clock}
 	queue := factory.NewSyncContext(SchedulesName, operator.Recorder)
 	t.Cleanup(queue.Queue().ShutDown)
 	act := pass.Sync(operator, NewSchedules(operator, c))
-	of := func(schedule, zone string) configv1alpha1.Backup {
-		return configv1alpha1.Backup{ObjectMeta: metav1.ObjectMeta{Name: "b", CreationTimestamp: metav1.NewTime(factstest.Epoch), Annotations: map[string]string{encryptFor: "age1"}},
-			Spec: configv1alpha1.BackupSpec{EtcdBackupSpec: configv1alpha1.EtcdBackupSpec{Schedule: schedule, TimeZone: zone, PVCName: "volume"}}}
-	}
-	at := func(after time.Duration, b configv1alpha1.Backup) (names []string) {
+	return c, etcd, func(after time.Duration, b configv1alpha1.Backup) (names []string) {
 		t.Helper()
 		c.clock.SetTime(factstest.Epoch.Add(after))
 		var p pass.Pass
@@ -65,6 +74,10 @@ func TestABackupIsAskedForWhenItsScheduleSaysSo(t *testing.T) {
 		}
 		return names
 	}
+}
+
+func TestABackupIsAskedForWhenItsScheduleSaysSo(t *testing.T) {
+	c, etcd, at := newCalendar(t)
 	// Noon in Tokyo is three in the morning.
 	daily := of("0 12 * * *", "Asia/Tokyo")
 	for _, test := range []struct {
@@ -99,5 +112,14 @@ func TestABackupIsAskedForWhenItsScheduleSaysSo(t *testing.T) {
 		if got := etcd.Condition(SchedulesName + "Degraded"); got.Status != operatorv1.ConditionTrue {
 			t.Errorf("%s: %+v", wrong, got)
 		}
+	}
+}
+
+func TestAScheduleGoesOnIfTheClockOfTheAPIServerIsBehind(t *testing.T) {
+	c, _, at := newCalendar(t)
+	c.behind = time.Second
+	at(3*time.Hour, of("0 3 * * *", ""))
+	if got, want := at(27*time.Hour, of("0 3 * * *", "")), []string{"b-20260101-0300", "b-20260102-0300"}; !slices.Equal(got, want) {
+		t.Errorf("there are %v, want %v", got, want)
 	}
 }
