@@ -25,7 +25,7 @@ steps:
       kind: Backup
       metadata: {name: often}
       spec: {etcd: {schedule: "* * * * *", retentionPolicy: {retentionType: RetentionNumber, retentionNumber: {maxNumberOfBackups: 1}}}}
-# A host restores one in a trial when it has made backups for an hour. So master-0 gets an older copy of its own.
+# A host restores one in a trial when it has made backups for half an hour. So master-0 gets an older copy of its own.
 - run:
     command:
     - bash

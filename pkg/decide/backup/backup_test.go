@@ -179,7 +179,8 @@ func TestWhenAHostRestoresABackupInATrial(t *testing.T) {
 		"none was restored yet":                   {[]Backup{hour, last}, roomy, reason.TrialDue},
 		"there is no backup":                      {nil, roomy, reason.TrialsCurrent},
 		"there is none any more":                  {nil, with(func(t *Trial) { t.Tried = "gone" }), reason.TrialsCurrent},
-		"the host has begun a moment ago":         {[]Backup{ago(time.Hour - 1), last}, roomy, reason.TrialsCurrent},
+		"the host has begun a moment ago":         {[]Backup{ago(30*time.Minute - 1), last}, roomy, reason.TrialsCurrent},
+		"it has begun half an hour ago":           {[]Backup{ago(30 * time.Minute), last}, roomy, reason.TrialDue},
 		"one was restored since the turn":         {[]Backup{hour, last}, with(func(t *Trial) { t.Proved = noon.Add(-12 * time.Hour) }), reason.TrialsCurrent},
 		"the turn has come since":                 {[]Backup{hour, last}, with(func(t *Trial) { t.Proved = noon.Add(-12*time.Hour - 1) }), reason.TrialDue},
 		"the turn of the second has not come":     {[]Backup{hour, last}, with(func(t *Trial) { t.Place, t.Proved = 2, noon.Add(-20*time.Hour) }), reason.TrialsCurrent},
@@ -207,6 +208,17 @@ func TestWhenAHostRestoresABackupInATrial(t *testing.T) {
 		}
 		reasontest.Complete(t, why)
 	}
+}
+
+// K2: each backup takes the place of the last one, so none gets an hour old.
+func TestAHostWithRoomForOneBackupRestoresItInATrial(t *testing.T) {
+	s := Trial{AllHealthy: facts.True, Memory: 100 * gib, Situation: Situation{Backups: []Backup{ago(0)}, Disk: Disk{Free: 100 * gib}}}
+	for s.Now = noon; !s.isDue(); s.Now = s.Now.Add(time.Minute) {
+		if name, _ := Try(s); name != "" {
+			return
+		}
+	}
+	t.Error("it goes without a trial")
 }
 
 // K2.

@@ -16,6 +16,8 @@ const (
 	TryAtLeastEvery = 2 * TryEvery
 	// Memory is the part of the free memory that one may take: a half.
 	Memory = 2
+	// settles is how long a host makes backups before its first one. It is less than Every: with room for one backup, none gets that old.
+	settles = Every / 2
 	// besides is what etcd takes besides its database, of the disk and of memory.
 	besides = 256 << 20
 )
@@ -51,7 +53,7 @@ func Try(t Trial) (string, reason.Finding) {
 	}
 	proved := !t.Proved.Before(t.turn(cmp.Or(t.Every, TryEvery))) && !t.Proved.After(t.Now)
 	// Whoever began a moment ago has better things to do. A backup that failed does not get better.
-	if newest.Name == "" || proved || newest.Name == t.Tried || t.Now.Sub(oldest.Time) < Every {
+	if newest.Name == "" || proved || newest.Name == t.Tried || t.Now.Sub(oldest.Time) < settles {
 		return "", reason.Finding{Reason: reason.TrialsCurrent}
 	}
 	if !t.AllHealthy.Holds() {

@@ -92,8 +92,8 @@ func TestAHostTellsWhoFillsTheDatabase(t *testing.T) {
 				return nil
 			})
 		})
-		// Half an hour later the next hour has begun, but no trial restore is due.
-		now := began.Add(time.Duration(i) * 30 * time.Minute)
+		// Twenty minutes later the next hour has begun, but no trial restore is due.
+		now := began.Add(time.Duration(i) * 20 * time.Minute)
 		ctx, stop := context.WithCancel(t.Context())
 		ended := make(chan struct{})
 		go func() {
