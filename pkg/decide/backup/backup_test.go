@@ -221,6 +221,15 @@ func TestAHostWithRoomForOneBackupRestoresItInATrial(t *testing.T) {
 	t.Error("it goes without a trial")
 }
 
+func TestAScheduleLeavesRoomForTheHourlyBackup(t *testing.T) {
+	for free, want := range map[int64]reason.Finding{4 * gib: {}, 4*gib - 1: {Reason: reason.BackupWaitsForRoom, Have: 4095, Need: 4097}} {
+		s := Situation{Database: gib, Disk: Disk{Free: free}}
+		if host, volume := RoomForSchedule(s, true), RoomForSchedule(s, false); host != want || volume.Reason != "" {
+			t.Errorf("%d bytes are free: got %+v on the host, and %+v on a volume", free, host, volume)
+		}
+	}
+}
+
 // K2.
 func TestWhatAScheduleKeeps(t *testing.T) {
 	backups := []Backup{ago(time.Hour), ago(3 * time.Hour), ago(0), ago(2 * time.Hour)}

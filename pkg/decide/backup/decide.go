@@ -76,6 +76,15 @@ func Decide(s Situation) reason.Finding {
 	return reason.Finding{Reason: reason.BackupDue}
 }
 
+// RoomForSchedule returns why a schedule makes no backup on a disk; the zero Finding if it does. On one of the host it leaves what the
+// next hourly backup needs. A volume may get full: that harms nobody else (rule R16.5).
+func RoomForSchedule(s Situation, ofHost bool) reason.Finding {
+	if need := (2 + Free) * s.Database; ofHost && s.Disk.Free < need {
+		return reason.Finding{Reason: reason.BackupWaitsForRoom, Have: mebibytes(s.Disk.Free), Need: mebibytes(need) + 1}
+	}
+	return reason.Finding{}
+}
+
 // turn returns when the member's last turn was: all take turns within each period.
 func (s Situation) turn(period time.Duration) time.Time {
 	var offset time.Duration

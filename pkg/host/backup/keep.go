@@ -157,6 +157,9 @@ func (c Config) takeForSchedule(ctx context.Context, from source, folder string,
 	if doubt := decide.Doubt(from.Member); doubt.Reason != "" {
 		return Backup{}, errors.New(say(doubt, from.silence).Message)
 	}
+	if err := c.leaveRoom(from, folder); err != nil {
+		return Backup{}, err
+	}
 	made, err := c.take(ctx, from, folder, true)
 	if err != nil {
 		return made, err
@@ -166,6 +169,30 @@ func (c Config) takeForSchedule(ctx context.Context, from source, folder string,
 		return made, err
 	}
 	return made, drop(folder, decide.Retain(list(all, ""), made.Manifest.Name, most, bytes))
+}
+
+// leaveRoom returns an error if the next backup of a schedule would take room that the host needs.
+func (c Config) leaveRoom(from source, folder string) error {
+	if err := os.MkdirAll(folder, 0o700); err != nil {
+		return fmt.Errorf("make the folder for backups: %w", err)
+	}
+	if err := removeRests(folder); err != nil {
+		return fmt.Errorf("remove the rest of an earlier backup: %w", err)
+	}
+	s, err := c.situation(from, folder, nil)
+	if err != nil {
+		return err
+	}
+	ofHost := onOneDisk(folder, c.DataDirectory) || onOneDisk(folder, filepath.Join(c.Kubernetes, "manifests"))
+	if tight := decide.RoomForSchedule(s, ofHost); tight.Reason != "" {
+		return errors.New(tight.Message())
+	}
+	return nil
+}
+
+func onOneDisk(a, b string) bool {
+	var x, y unix.Stat_t
+	return unix.Stat(a, &x) == nil && unix.Stat(b, &y) == nil && x.Dev == y.Dev
 }
 
 // situation is what decisions about backups rest on.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
 
 func (h *host) status(t *testing.T) (s Status) {
@@ -104,6 +105,25 @@ func TestABackupForAScheduleMakesRoomOnlyIfItIsGood(t *testing.T) {
 	h.from.Current = facts.False
 	if _, err := h.takeForSchedule(t.Context(), h.from, h.folder, 1, 1); err == nil || h.count(t) != 2 {
 		t.Errorf("of a member that is cut off: %v", err)
+	}
+}
+
+// R16.5: a Backup without a volume keeps fifteen, whatever they take.
+func TestAScheduleLeavesRoomOnTheDiskOfTheHost(t *testing.T) {
+	h := newHost(t)
+	h.from.database = 1 << 58
+	rest := filepath.Join(h.folder, unfinished+"2026-03-01_110000")
+	write(t, filepath.Join(rest, "snapshot"), "half of it")
+	if _, err := h.takeForSchedule(t.Context(), h.from, h.folder, 15, 0); err == nil || !strings.Contains(err.Error(), "MiB free") || h.count(t) != 0 {
+		t.Errorf("it has made %d: %v", h.count(t), err)
+	}
+	if files.Exists(rest) {
+		t.Error("what a power cut has left takes the room for ever")
+	}
+	// A volume may be as small as its owner likes.
+	h.Kubernetes = "/proc"
+	if _, err := h.takeForSchedule(t.Context(), h.from, h.folder, 15, 0); err != nil {
+		t.Errorf("on another disk: %v", err)
 	}
 }
 
