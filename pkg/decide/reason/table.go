@@ -299,6 +299,7 @@ const (
 	RequestWaitsForAnother Reason = "RequestWaitsForAnother"
 	RequestWaitsForMember  Reason = "RequestWaitsForMember"
 	RequestWaitsForPod     Reason = "RequestWaitsForPod"
+	ScheduledBackupFailed  Reason = "ScheduledBackupFailed"
 )
 
 // Restores.
@@ -898,6 +899,9 @@ var Entries = []Entry{
 	{Reason: RequestWaitsForPod, Rule: R16_4, Group: "Backups",
 		Message: "the pod that makes the backup does not start yet: {other}",
 		Unblock: "correct what the message names"},
+	{Reason: ScheduledBackupFailed, Rule: R16_4, Group: "Backups",
+		Message: "the last backup for Backup {subject} has failed; EtcdBackup {other} says why",
+		Unblock: "correct that, and delete EtcdBackup {other} to have the backup made again", DegradedAfter: 3 * time.Hour},
 	{Reason: RestorePossible, Rule: R17_1, Group: "Restores",
 		Message: "no other host can go on with the old cluster",
 		Unblock: "nothing"},

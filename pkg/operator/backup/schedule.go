@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -59,6 +60,7 @@ func (c *schedules) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 			continue
 		}
 		made := requestsOf(b, p.Objects.EtcdBackups.Items)
+		r.Findings = append(r.Findings, failure(b, made)...)
 		last := b.CreationTimestamp.Time
 		if len(made) > 0 {
 			last = timeOf(b, &made[0])
@@ -83,6 +85,19 @@ func requestsOf(b *configv1alpha1.Backup, all []operatorv1alpha1.EtcdBackup) []o
 		return cmp.Or(y.CreationTimestamp.Compare(x.CreationTimestamp.Time), cmp.Compare(y.Name, x.Name))
 	})
 	return own
+}
+
+// failure names the last EtcdBackup of a Backup that has ended, if it has failed. Nobody waits for those of a schedule, so nobody would see it.
+func failure(b *configv1alpha1.Backup, made []operatorv1alpha1.EtcdBackup) []pass.Line {
+	for i := range made {
+		switch {
+		case holds(&made[i], operatorv1alpha1.BackupCompleted):
+			return nil
+		case holds(&made[i], operatorv1alpha1.BackupFailed):
+			return pass.Say(reason.Finding{Reason: reason.ScheduledBackupFailed, Subject: b.Name, Other: made[i].Name})
+		}
+	}
+	return nil
 }
 
 // timeOf returns up to when an EtcdBackup stands for its schedule. An API server whose clock is behind dates it before the time that it

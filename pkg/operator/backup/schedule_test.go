@@ -3,6 +3,7 @@ package backup
 import (
 	"context"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -121,5 +122,30 @@ func TestAScheduleGoesOnIfTheClockOfTheAPIServerIsBehind(t *testing.T) {
 	at(3*time.Hour, of("0 3 * * *", ""))
 	if got, want := at(27*time.Hour, of("0 3 * * *", "")), []string{"b-20260101-0300", "b-20260102-0300"}; !slices.Equal(got, want) {
 		t.Errorf("there are %v, want %v", got, want)
+	}
+}
+
+// Nobody reads the EtcdBackups of a schedule until a backup is needed.
+func TestAScheduleWhoseBackupsFailIsDegraded(t *testing.T) {
+	c, etcd, at := newCalendar(t)
+	for hour, step := range []struct {
+		end  operatorv1alpha1.BackupConditionReason
+		want operatorv1.ConditionStatus
+	}{
+		{operatorv1alpha1.BackupFailed, operatorv1.ConditionFalse},
+		{operatorv1alpha1.BackupFailed, operatorv1.ConditionFalse},
+		{operatorv1alpha1.BackupFailed, operatorv1.ConditionFalse},
+		{operatorv1alpha1.BackupFailed, operatorv1.ConditionTrue},
+		{operatorv1alpha1.BackupPending, operatorv1.ConditionTrue},
+		{operatorv1alpha1.BackupCompleted, operatorv1.ConditionFalse},
+	} {
+		now := time.Duration(hour+1) * time.Hour
+		at(now, of("@hourly", ""))
+		c.made[hour].Status.Conditions = []metav1.Condition{{Type: string(step.end), Status: metav1.ConditionTrue}}
+		at(now, of("@hourly", ""))
+		got := etcd.Condition(SchedulesName + "Degraded")
+		if got.Status != step.want || got.Status == operatorv1.ConditionTrue && !strings.Contains(got.Message, "b-20260101-0400") {
+			t.Errorf("after %s: %+v", now, got)
+		}
 	}
 }
