@@ -85,12 +85,14 @@ func (c Config) backUpIfDue(ctx context.Context, from source, folder string) err
 	if err != nil {
 		return err
 	}
-	s, err := c.situation(from, folder, list(all, readStatus(folder).Trial.Proved))
+	last := readStatus(folder)
+	s, err := c.situation(from, folder, list(all, last.Trial.Proved))
 	if err != nil {
 		return err
 	}
 	if finding := decide.Decide(s); finding.Reason != reason.BackupDue {
-		if finding.Reason == reason.BackupsCurrent {
+		// What the last backup has said stays. What a wait has said goes when that is over.
+		if finding.Reason == reason.BackupsCurrent && (last.Reason == reason.BackupsCurrent || last.Reason == reason.BackupExceedsShare) {
 			return nil
 		}
 		return c.updateStatus(ctx, folder, func(s *Status) { s.Outcome = say(finding, from.silence) })

@@ -91,6 +91,21 @@ func TestAHostMakesABackupAnHourAndTellsOfTheNewest(t *testing.T) {
 	backUpIfDue(3)
 }
 
+// A member that does not answer has no place among the others, so its turn seems to have come.
+func TestAHostTakesBackThatEtcdIsAwayAfterARestart(t *testing.T) {
+	h := newHost(t)
+	h.from.place, h.from.voters = 2, 3
+	well := h.from
+	h.pass(t, 40*time.Minute)
+	h.from = source{allHealthy: well.allHealthy}
+	h.pass(t, 21*time.Minute)
+	h.from = well
+	h.pass(t, time.Minute)
+	if s := h.status(t); s.Reason != reason.BackupsCurrent || h.count(t) != 1 {
+		t.Errorf("with %d backups: %+v", h.count(t), s.Outcome)
+	}
+}
+
 func TestABackupForAScheduleMakesRoomOnlyIfItIsGood(t *testing.T) {
 	h := newHost(t)
 	for range 3 {
