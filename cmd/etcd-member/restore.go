@@ -1,9 +1,11 @@
 package main
 
 import (
+	"errors"
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -42,6 +44,10 @@ Run it on the host with the latest data. It works like a restore, and can be int
 func restoring(command *cobra.Command) *cobra.Command {
 	c := restore.Config{End: wake.EndEtcd, Now: time.Now, Out: os.Stdout}
 	command.RunE = func(command *cobra.Command, arguments []string) error {
+		// A script may pass a variable that is not set. Without a folder, the data of this host would be restored.
+		if slices.Contains(arguments, "") {
+			return errors.New("nothing was changed: name the folder with the backup")
+		}
 		if err := findCertificate(&c.TLS); err != nil {
 			return err
 		}
