@@ -129,7 +129,7 @@ func Run(ctx context.Context, c Config) error {
 	if err != nil {
 		return fmt.Errorf("nothing was restored: %w", errors.Join(err, r.claim(context.WithoutCancel(ctx), false)))
 	}
-	// From here on nothing can be taken back, and a person who leaves does not stop it.
+	// From here on nothing can be taken back, and a person who leaves does not stop it. etcd may have started just before the data were ready.
 	if err := errors.Join(lock.Close(), c.End()); err != nil {
 		return fmt.Errorf("the data are restored, and etcd starts with them when it restarts; end its process on this host: %w", err)
 	}
@@ -191,7 +191,7 @@ func (r *restoring) readHost(context.Context) (err error) {
 	return err
 }
 
-// publish lets the next start of etcd take the restored data. All of it is on the disk before that.
+// publish ends etcd, and lets its next start take the restored data. All of it is on the disk before that.
 func (r *restoring) publish(ctx context.Context, work string) error {
 	// A clock that jumps back may give a name twice.
 	for at := r.Now().UTC(); r.next.Former == "" || files.Exists(filepath.Join(r.DataDirectory, r.next.Former)); at = at.Add(time.Second) {
@@ -204,7 +204,13 @@ func (r *restoring) publish(ctx context.Context, work string) error {
 		func() error { return files.WriteJSON(ctx, filepath.Join(work, start.RevisionFile), r.first) },
 		func() error { return syncAll(work) },
 		// Who ends the command after that cannot stop the restore, and must not read that nothing was restored.
-		func() error { return errors.Join(replace(work, ready), files.Sync(r.DataDirectory)) },
+		func() error {
+			// An etcd that ran on beside the restored data would let the old cluster grow back. Its next start would begin a second one.
+			if err := r.End(); err != nil {
+				return err
+			}
+			return errors.Join(replace(work, ready), files.Sync(r.DataDirectory))
+		},
 	} {
 		err := ctx.Err()
 		if err == nil {

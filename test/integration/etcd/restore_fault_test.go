@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"math/rand/v2"
 	"net"
 	"net/netip"
@@ -163,6 +164,31 @@ func TestOfTwoHostsThatAreToldToRestoreAtOnceOneDoes(t *testing.T) {
 	}
 }
 
+// R17.1: the old cluster would grow back, and some later restart of this etcd would begin a second one.
+func TestNoRestoredDataWaitBesideAnEtcdThatWasNotEnded(t *testing.T) {
+	c := startAsPods(t, 1)
+	h := c.hosts[0]
+	c.put(t, h, 0, 100)
+	config := c.restoreOn(t, h, c.backUp(t, h))
+	c.put(t, h, 100, 200)
+	config.End = func() error { return errors.New("the command got no further") }
+	if err := restore.Run(t.Context(), config); err == nil || !strings.Contains(err.Error(), "nothing was restored") {
+		t.Errorf("got %v", err)
+	}
+	h.process.Kill()
+	c.startAgain(t, h)
+	c.serves(t, h)
+	if count, _ := c.countAt(t, h); count != 200 {
+		t.Errorf("%d keys after a later restart, want 200", count)
+	}
+}
+
+// isReady reports whether restored data wait for the next start of etcd.
+func isReady(config restore.Config) bool {
+	_, err := os.Stat(filepath.Join(config.DataDirectory, memberstart.RestoredFolder))
+	return err == nil
+}
+
 // etcd was about to start, and is not there yet when the restore wants to end it.
 func TestAStartOfEtcdThatMeetsARestoreTakesItsData(t *testing.T) {
 	c := startAsPods(t, 1)
@@ -184,6 +210,9 @@ func TestAStartOfEtcdThatMeetsARestoreTakesItsData(t *testing.T) {
 		line, err := os.ReadFile(filepath.Join("/proc", strconv.Itoa(h.process.PID()), "cmdline"))
 		if program, _, _ := bytes.Cut(line, []byte{0}); err != nil || filepath.Base(string(program)) == "etcd" {
 			t.Errorf("etcd runs already: %q, %v", line, err)
+		}
+		if !isReady(config) {
+			return nil
 		}
 		return former.Close()
 	}
@@ -326,10 +355,13 @@ func restoreProcess(t *testing.T, config restore.Config) *exec.Cmd {
 
 // restoreInThisProcess returns only if the restore fails.
 func restoreInThisProcess(text string) error {
-	config := restore.Config{Now: time.Now, Out: os.Stdout, End: func() error {
-		os.Exit(0)
+	config := restore.Config{Now: time.Now, Out: os.Stdout}
+	config.End = func() error {
+		if isReady(config) {
+			os.Exit(0)
+		}
 		return nil
-	}}
+	}
 	if err := json.Unmarshal([]byte(text), &config); err != nil {
 		return err
 	}

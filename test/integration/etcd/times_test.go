@@ -76,7 +76,9 @@ func TestTimesOfABackupAndItsRestore(t *testing.T) {
 	took("a trial restore")
 	end := config.End
 	config.End = func() error {
-		took("a restore until etcd stops")
+		if !isReady(config) {
+			took("a restore until etcd stops")
+		}
 		return end()
 	}
 	if err := restore.Run(t.Context(), config); err != nil {
