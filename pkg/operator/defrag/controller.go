@@ -113,7 +113,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass) error {
 	if !c.work.begin(d.Member, p.Snapshot.ObservedAt) {
 		return pass.Outdated("another member is defragmented")
 	}
-	if c.isAnyRead(ctx, p) && c.work.mayWait() {
+	if c.anyIsBeingRead(ctx, p) && c.work.countWait() {
 		c.waitForBackup(d.Subject)
 		c.Source.AskForPass()
 		return nil
@@ -133,8 +133,8 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass) error {
 	return nil
 }
 
-// isAnyRead reports whether a backup or a comparison keeps a disk busy. While one voter is away, each write waits for the others.
-func (c *controller) isAnyRead(ctx context.Context, p *pass.Pass) bool {
+// anyIsBeingRead reports whether a backup or a comparison keeps a disk busy. While one voter is away, each write waits for the others.
+func (c *controller) anyIsBeingRead(ctx context.Context, p *pass.Pass) bool {
 	return slices.ContainsFunc(p.Etcd.Members, func(m observe.Member) bool { return c.etcd.Work(ctx, m.ClientURLs...).Reading })
 }
 
@@ -153,7 +153,7 @@ func (c *controller) defragment(ctx context.Context, change etcdclient.Change, m
 	case err == nil:
 		c.work.end()
 		c.Recorder.Event(eventSuccess, fmt.Sprintf("%s was defragmented in %s", m.Label(), c.Clock.Since(began).Round(time.Millisecond)))
-	case errors.Is(err, etcdclient.ErrIsCopied) && c.work.mayWait():
+	case errors.Is(err, etcdclient.ErrIsCopied) && c.work.countWait():
 		c.waitForBackup(m.Label())
 	case errors.Is(err, etcdclient.ErrSetChanged):
 		c.work.leave()

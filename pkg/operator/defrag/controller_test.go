@@ -228,7 +228,7 @@ func TestDefragmentation(t *testing.T) {
 			says, want facts.MemberID
 		}{
 			{"it says so", 0, facts.Unhealthy, 1, 1},
-			{"its metrics come too late", believed, facts.Unhealthy, 0, 1},
+			{"its metrics come too late", reportLasts, facts.Unhealthy, 0, 1},
 			{"it has died", time.Second, facts.Unhealthy, 0, 0},
 			{"it says so again", 0, facts.Unhealthy, 1, 1},
 			{"it is done", 0, facts.Healthy, 0, 0},
@@ -250,6 +250,19 @@ func TestDefragmentation(t *testing.T) {
 		}
 		s.events(eventAttempt, eventSuccess, eventAttempt, eventSuccess, eventAttempt, eventFailed)
 		s.condition("Degraded", operatorv1.ConditionTrue, reason.DefragmentationFailed)
+	})
+	run(t, "after a copy that hung the next backup is waited for again", func(s *scene) {
+		end := s.etcd.Copy(s.T, s.leader())
+		for range 4 * mostWaits {
+			s.pass()
+			time.Sleep(shortPause)
+		}
+		end()
+		time.Sleep(pause)
+		defer s.etcd.Copy(s.T, s.leader())()
+		s.pass()
+		s.pass()
+		s.condition("Progressing", operatorv1.ConditionTrue, reason.DefragmentationWaitsForBackup)
 	})
 	run(t, "D2 not beside the backup of another member", func(s *scene) {
 		defer s.etcd.Copy(s.T, s.leader())()

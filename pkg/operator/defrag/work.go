@@ -18,9 +18,9 @@ const (
 	shortPause = time.Minute
 	// mostWaits is how many short pauses in a row a backup may cause. A copy that takes longer hangs.
 	mostWaits = 30
-	// believed is how long a silent member counts as defragmenting after it last said so. Its metrics may come too late once,
+	// reportLasts is how long a silent member counts as defragmenting after it last said so. Its metrics may come too late once,
 	// and it has to catch up afterwards.
-	believed = 2 * time.Minute
+	reportLasts = 2 * time.Minute
 )
 
 // Work is what this process remembers of its defragmentations. If it ends during one, its successor learns of it from the
@@ -37,7 +37,7 @@ type Work struct {
 	problem reason.Finding
 	stopped time.Time
 	allowed facts.Fact
-	// waits counts those for a backup since the last defragmentation.
+	// waits counts those for a backup since the last defragmentation ended or failed.
 	waits int
 	// reported is the member that last said that it defragments, and has not been healthy since.
 	reported   facts.MemberID
@@ -56,7 +56,7 @@ func (w *Work) AddFacts(s *facts.Snapshot) {
 	s.MayDefragment = w.allowed
 	if s.Defragmenting != 0 {
 		w.reported, w.reportedAt = s.Defragmenting, w.clock.Now()
-	} else if w.clock.Since(w.reportedAt) > believed || slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.ID == w.reported && m.IsHealthy() }) {
+	} else if w.clock.Since(w.reportedAt) > reportLasts || slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.ID == w.reported && m.IsHealthy() }) {
 		w.reported = 0
 	}
 	s.Defragmenting = w.reported
@@ -98,8 +98,8 @@ func (w *Work) end() {
 	w.rests[w.member], w.waits = w.ended.Add(pause), 0
 }
 
-// mayWait counts a wait for a backup, and reports whether it is still worth while.
-func (w *Work) mayWait() bool {
+// countWait counts a wait for a backup, and reports whether it is still worth while.
+func (w *Work) countWait() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.waits++
@@ -112,6 +112,9 @@ func (w *Work) stop(problem reason.Finding, lasts time.Duration) {
 	defer w.mu.Unlock()
 	w.ended = w.clock.Now()
 	w.problem, w.stopped = problem, w.ended.Add(lasts)
+	if problem.Reason != reason.DefragmentationWaitsForBackup {
+		w.waits = 0
+	}
 }
 
 // stoppedBy returns because of what all members are left alone; the zero Finding if they are not.
