@@ -79,7 +79,13 @@ check_alerts() {
 	cp -r test/alerts "$scratch/alerts" || return 1
 	# What promtool reads is below spec.
 	sed '1,/^spec:/d; s/^  //' manifests/0000_90_etcd-operator_03_prometheusrule.yaml >"$scratch/alerts/rules.yaml"
-	promtool check rules "$scratch/alerts/rules.yaml" && promtool test rules "$scratch"/alerts/{fire,quiet,days,speed,recorded/*}.yaml || return 1
+	local tests=("$scratch"/alerts/{fire,quiet,days,speed,recorded/*}.yaml) test groups
+	# Without an order promtool picks one by chance, and a rule sees what another group records one interval later or not.
+	groups=$(sed -n 's/^- name: //p' "$scratch/alerts/rules.yaml" | paste -sd,)
+	for test in "${tests[@]}"; do
+		echo "group_eval_order: [$groups]" >>"$test"
+	done
+	promtool check rules "$scratch/alerts/rules.yaml" && promtool test rules "${tests[@]}" || return 1
 	# The dashboard's questions are checked as rules; the console fills in the interval.
 	# shellcheck disable=SC2016 # that is its variable
 	{

@@ -1,8 +1,6 @@
 # What takes days, with fewer looks than in fire.yaml and quiet.yaml.
 rule_files: [rules.yaml]
 evaluation_interval: 10m
-# Otherwise the order is by chance, and what another group has recorded ten minutes ago is too old to be seen.
-group_eval_order: [etcd-members, etcd-speed, etcd-space, etcd-replacements, etcd-care]
 tests:
 - name: Events will fill the database within a week.
   interval: 5m
