@@ -33,7 +33,10 @@ steps:
 - hold:
     that: all(revisions, .current == 1 and .target == 0)
     for: 20s
-# What the condition says to do.
+# What the condition says to do. Nobody could write for a second if the leader were removed.
+- run:
+    command: [sh, -c, 'etcdctl move-leader "$$(etcdctl member list | grep -v $damaged | head -1 | cut -d, -f1)"']
+    within: 10s
 - run:
     command: [sh, -c, 'etcdctl member remove "$$(etcdctl member list | grep $damaged | cut -d, -f1)"']
     within: 10s
