@@ -130,8 +130,8 @@ func Run(ctx context.Context, c Config) error {
 		return fmt.Errorf("nothing was restored: %w", errors.Join(err, r.claim(context.WithoutCancel(ctx), false)))
 	}
 	// From here on nothing can be taken back, and a person who leaves does not stop it. etcd may have started just before the data were ready.
-	if err := errors.Join(lock.Close(), c.End()); err != nil {
-		return fmt.Errorf("the data are restored, and etcd starts with them when it restarts; end its process on this host: %w", err)
+	if err := errors.Join(r.finish(), lock.Close(), c.End()); err != nil {
+		return fmt.Errorf("the data are restored, and etcd starts with them; restore on no other host, and end etcd here if it has the old data: %w", err)
 	}
 	fmt.Fprintf(c.Out, "The restored data are in place; those from before are in %s.\nWaiting for etcd to start...\n", filepath.Join(c.DataDirectory, r.next.Former))
 	if len(c.Lost) > 0 {
@@ -209,7 +209,7 @@ func (r *restoring) publish(ctx context.Context, work string) error {
 			if err := r.End(); err != nil {
 				return err
 			}
-			return errors.Join(replace(work, ready), files.Sync(r.DataDirectory))
+			return replace(work, ready)
 		},
 	} {
 		err := ctx.Err()
@@ -220,8 +220,16 @@ func (r *restoring) publish(ctx context.Context, work string) error {
 			return err
 		}
 	}
+	return nil
+}
+
+// finish brings published data to the disk. An error does not stop the restore.
+func (r *restoring) finish() error {
+	if err := files.Sync(r.DataDirectory); err != nil {
+		return err
+	}
 	// Lost hosts may ask from now on. If it loses power before, the next start of etcd does this.
-	_ = os.Rename(filepath.Join(ready, start.RevisionFile), filepath.Join(r.DataDirectory, start.RevisionFile))
+	_ = os.Rename(filepath.Join(r.DataDirectory, start.RestoredFolder, start.RevisionFile), filepath.Join(r.DataDirectory, start.RevisionFile))
 	return nil
 }
 
