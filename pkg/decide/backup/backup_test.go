@@ -230,6 +230,27 @@ func TestAScheduleLeavesRoomForTheHourlyBackup(t *testing.T) {
 	}
 }
 
+// Old ones are deleted only after a new one, so they must leave room for it.
+func TestTheBackupsOfAScheduleDoNotKeepTheNextOneOut(t *testing.T) {
+	for name, test := range map[string]struct {
+		ofHost            bool
+		free, bytes, want int64
+	}{
+		"there is just enough room":       {true, 5 * gib, 0, 3 * gib},
+		"one has to go":                   {true, 4 * gib, 0, 2 * gib},
+		"all but the new one have to go":  {true, 2 * gib, 0, 1},
+		"its owner allows less":           {true, 5 * gib, gib, gib},
+		"its owner allows more":           {true, 5 * gib, 9 * gib, 3 * gib},
+		"a volume has its owner's limit":  {false, 0, gib, gib},
+		"a volume needs to have no limit": {false, 0, 0, 0},
+	} {
+		s := Situation{Database: gib, Disk: Disk{Free: test.free}, Backups: []Backup{{Bytes: gib}, {Bytes: 2 * gib}}}
+		if got := BytesForSchedule(s, test.ofHost, test.bytes); got != test.want {
+			t.Errorf("%s: got %d, want %d", name, got, test.want)
+		}
+	}
+}
+
 // K2.
 func TestWhatAScheduleKeeps(t *testing.T) {
 	backups := []Backup{ago(time.Hour), ago(3 * time.Hour), ago(0), ago(2 * time.Hour)}

@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -83,6 +84,19 @@ func RoomForSchedule(s Situation, ofHost bool) reason.Finding {
 		return reason.Finding{Reason: reason.BackupWaitsForRoom, Have: mebibytes(s.Disk.Free), Need: mebibytes(need) + 1}
 	}
 	return reason.Finding{}
+}
+
+// BytesForSchedule returns how much the backups of a schedule may take after a new one, if their owner allows so many bytes; zero is
+// no limit. On a disk of the host they leave one size more than the next one needs. Else they would keep it from being made.
+func BytesForSchedule(s Situation, ofHost bool, bytes int64) int64 {
+	if !ofHost {
+		return bytes
+	}
+	room := s.Disk.Free - (3+Free)*s.Database
+	for _, b := range s.Backups {
+		room += b.Bytes
+	}
+	return max(min(room, cmp.Or(bytes, room)), 1)
 }
 
 // turn returns when the member's last turn was: all take turns within each period.

@@ -170,7 +170,11 @@ func (c Config) takeForSchedule(ctx context.Context, from source, folder string,
 	if err != nil {
 		return made, err
 	}
-	return made, drop(folder, decide.Retain(list(all, ""), made.Manifest.Name, most, bytes))
+	s, err := c.situation(from, folder, list(all, ""))
+	if err != nil {
+		return made, err
+	}
+	return made, drop(folder, decide.Retain(s.Backups, made.Manifest.Name, most, decide.BytesForSchedule(s, c.isOfHost(folder), bytes)))
 }
 
 // leaveRoom returns an error if the next backup of a schedule would take room that the host needs.
@@ -185,11 +189,15 @@ func (c Config) leaveRoom(from source, folder string) error {
 	if err != nil {
 		return err
 	}
-	ofHost := onOneDisk(folder, c.DataDirectory) || onOneDisk(folder, filepath.Join(c.Kubernetes, "manifests"))
-	if tight := decide.RoomForSchedule(s, ofHost); tight.Reason != "" {
-		return errors.New(tight.Message())
+	if tight := decide.RoomForSchedule(s, c.isOfHost(folder)); tight.Reason != "" {
+		return fmt.Errorf("%s: %s", tight.Message(), tight.Unblock())
 	}
 	return nil
+}
+
+// isOfHost reports whether a folder is on a disk that etcd or the kubelet needs.
+func (c Config) isOfHost(folder string) bool {
+	return onOneDisk(folder, c.DataDirectory) || onOneDisk(folder, filepath.Join(c.Kubernetes, "manifests"))
 }
 
 func onOneDisk(a, b string) bool {
