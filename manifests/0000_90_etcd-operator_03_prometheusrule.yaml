@@ -42,12 +42,12 @@ spec:
           those that are down.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdnoleader
     # A voter whose pod or Node is gone is no target any more. Only the operator still knows of it. The node of a member that was
-    # replaced stays a target until it is gone, and nobody misses it while three voters are healthy.
+    # replaced stays a target until it is gone, and nobody misses it while enough voters are healthy.
     - record: openshift_etcd:member_up
       expr: >-
         max by (node) (up{job="etcd"})
         unless on (node) (up{job="etcd"} unless on (node) label_replace(openshift_etcd_operator_member, "node", "$1", "member", "(.*)")
-        and on () sum(openshift_etcd_operator_members{role=~"leader|voter",health="healthy"}) >= 3)
+        and on () sum(openshift_etcd_operator_members{role=~"leader|voter",health="healthy"}) >= max(openshift_etcd_operator_desired_voters))
         or 0 * max by (node) (label_replace(openshift_etcd_operator_member{role="voter",health="unhealthy"}, "node", "$1", "member", "(.*)"))
     # However much is planned, no member is away for more than an hour.
     - alert: etcdMembersDown

@@ -58,7 +58,7 @@ tests:
     eval_time: 32m
     exp_samples: [{labels: '{alertname="etcdMembersDown",severity="critical",node="a"}', value: 1}]
 
-- name: The member of a lost host is removed, and none takes its place.
+- name: The member of one lost host of five is removed, and none takes its place.
   interval: 1m
   input_series:
   - {series: 'up{job="etcd",node="a"}', values: 1x10 0x30}
@@ -66,7 +66,8 @@ tests:
   - {series: 'openshift_etcd_operator_member{member="b",role="leader",health="healthy"}', values: 1x40}
   - {series: 'openshift_etcd_operator_member{member="c",role="voter",health="healthy"}', values: 1x40}
   - {series: 'openshift_etcd_operator_members{role="leader",health="healthy"}', values: 1x40}
-  - {series: 'openshift_etcd_operator_members{role="voter",health="healthy"}', values: 1x40}
+  - {series: 'openshift_etcd_operator_members{role="voter",health="healthy"}', values: 3x40}
+  - {series: openshift_etcd_operator_desired_voters, values: 5x40}
   - *operator
   promql_expr_test:
   - expr: *firing
@@ -81,6 +82,7 @@ tests:
   - {series: 'openshift_etcd_operator_member{member="d",role="learner",health="unhealthy"}', values: _x11 1x30}
   - {series: 'openshift_etcd_operator_members{role="leader",health="healthy"}', values: 1x40}
   - {series: 'openshift_etcd_operator_members{role="voter",health="healthy"}', values: 2x40}
+  - {series: openshift_etcd_operator_desired_voters, values: 3x40}
   - *operator
   promql_expr_test:
   - expr: *firing

@@ -83,6 +83,7 @@ tests:
   - {series: 'openshift_etcd_operator_member{member="b",role="leader",health="healthy"}', values: 1x130}
   - {series: 'openshift_etcd_operator_members{role="leader",health="healthy"}', values: 1x130}
   - {series: 'openshift_etcd_operator_members{role="voter",health="healthy"}', values: 3x10 2x120}
+  - {series: openshift_etcd_operator_desired_voters, values: 3x130}
   - {series: 'openshift_etcd_operator_planned_work{kind="replacement"}', values: 1x130}
   - {series: openshift_etcd_operator_last_pass_timestamp_seconds, values: 0+60x130}
   promql_expr_test:

@@ -27,6 +27,8 @@ var (
 	member = describe("member",
 		"1 for each member of etcd, with its role and health. An unstarted member has no name yet.",
 		"member", "id", "role", "health")
+	desired = describe("desired_voters",
+		"Voters that etcd should have. Absent while that is unknown.")
 	action = describe("action",
 		"1 for what the last pass decided to do with the member list (Wait, AddLearner, PromoteLearner, RemoveMember), and why.",
 		"action", "reason")
@@ -60,7 +62,7 @@ var (
 	replacements = describe("replacements_total",
 		"Control-plane machines that hosted a member and are gone, since this process began to lead.")
 
-	all = []*metrics.Desc{members, member, alarm, differ, planned, action, refused, revision, lastPass, faults, phaseTime, lastPhase, lastReplacement, replacements}
+	all = []*metrics.Desc{members, member, desired, alarm, differ, planned, action, refused, revision, lastPass, faults, phaseTime, lastPhase, lastReplacement, replacements}
 )
 
 // Collector implements metrics.StableCollector.
@@ -98,6 +100,9 @@ func (c *Collector) CollectWithStability(out chan<- metrics.Metric) {
 	gauge(action, 1, string(p.Membership.Action), string(p.Membership.Reason))
 	if p.Snapshot.MemberList.Holds() {
 		collectMembers(&p.Snapshot, gauge)
+	}
+	if p.Snapshot.Desired.Known() {
+		gauge(desired, float64(p.Snapshot.Desired.Replicas))
 	}
 	if p.Snapshot.VotersAgree.Fails() {
 		gauge(differ, 1, strings.ToValidUTF8(p.Snapshot.Deviation, "\uFFFD"))

@@ -104,6 +104,14 @@ func TestMembersAreCountedByRoleAndHealth(t *testing.T) {
 		"health=unhealthy id=c member=node-c role=voter 1")
 }
 
+func TestTheDesiredNumberIsAbsentWhileItIsUnknown(t *testing.T) {
+	s := newScene(t)
+	s.saw(0, w.Desired(5))
+	s.expect("desired_voters", "5")
+	s.saw(1, w.Desired(0))
+	s.expect("desired_voters")
+}
+
 func TestAlarmsNameTheirMember(t *testing.T) {
 	s := newScene(t)
 	s.saw(0, w.Member(w.B, func(m *facts.Member) { m.NoSpace = facts.True }), w.Member(w.C, func(m *facts.Member) { m.Corrupt = facts.True }))
