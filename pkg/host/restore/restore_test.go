@@ -43,9 +43,14 @@ func TestRestoredDataAppearWholeOrNotAtAll(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			r := &restoring{Config: Config{DataDirectory: directory, Now: time.Now}, first: start.Revision{MaxRevision: 1 << 40}}
+			ended := false
+			end := func() error { ended = files.Exists(filepath.Join(work, start.RestoredFile)); return nil }
+			r := &restoring{Config: Config{DataDirectory: directory, Now: time.Now, End: end}, first: start.Revision{MaxRevision: 1 << 40}}
 			r.next.Cluster.ID = "c2"
 			err := r.publish(&interrupted{t.Context(), step}, work)
+			if err == nil {
+				err = r.finish()
+			}
 
 			if present, _ := os.ReadFile(filepath.Join(directory, "member", "data")); string(present) != "present" {
 				t.Errorf("killed at step %d: the present data are %q", step, present)
@@ -69,6 +74,9 @@ func TestRestoredDataAppearWholeOrNotAtAll(t *testing.T) {
 				t.Errorf("ended at step %d: etcd would start with the new data, and the command says: %v", step, err)
 			}
 			if err == nil {
+				if !ended {
+					t.Error("etcd was not ended before the data were ready")
+				}
 				if step < 5 {
 					t.Errorf("only %d steps", step)
 				}
