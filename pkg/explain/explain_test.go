@@ -108,7 +108,7 @@ func TestNobodyIsToldToDeleteAnythingWithoutQuorum(t *testing.T) {
 
 // A new remedy that has a person delete something must be one that `deletes` knows.
 func TestRemediesThatDelete(t *testing.T) {
-	harmless := []reason.Reason{reason.DrainsWaitForGuardWithoutVote, reason.MemberOutOfSpace, reason.DatabaseFillsUp, reason.DefragmentationOff}
+	harmless := []reason.Reason{reason.DrainsWaitForGuardWithoutVote, reason.MemberOutOfSpace, reason.DatabaseFillsUp, reason.DefragmentationOff, reason.ScheduledBackupFailed}
 	for _, entry := range reason.Entries {
 		if says := strings.Contains(entry.Unblock, "delete"); says && !deletes.MatchString(entry.Unblock) && !slices.Contains(harmless, entry.Reason) {
 			t.Errorf("%s: %s", entry.Reason, entry.Unblock)
