@@ -4,185 +4,159 @@ evaluation_interval: 20m0s
 tests:
 - interval: 20m0s
   input_series:
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '_x1 361 376 393 411 427 438+9x3 475+9x2 505 514 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '_x1 369 386+18x3 451+9x3 489 499 508 520 529 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '_x1 374 391 411+18x2 458+9x3 496+10x2 528 537 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-0"}', values: '_x1 375 392 412 431 449 460+9x3 498+10x2 530 539 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-0"}', values: '_x1 375 393 413 432 450 461+9x2 489 500+10x2 532 541 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '_x1 375 393 413 432 450 461+9x2 489 500+10x2 532 541 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '348 358 378 396 413 431 441 449 460 469 481 488 497 511 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '353 363 384 402 419 437 447 455 466 475 487 494 503 518 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-1"}', values: '356 367 388 406 423 442 452 461 472 481 493 500 509 524 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '362 373 394+18x2 449 459 468 479 488 500 507 516 531 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-1"}', values: '365 376 397+18x2 452 462 471 482 491 503 510 519 534 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-1"}', values: '366 377 398+18x2 453 463 472 483 492 504 511 520 535 stale'}
-  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '366 377 398+18x2 453 463 472 483 492 504 511 520 535 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '_x1 0+0x13 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '_x1 0+0x13 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '0+0x13 stale'}
-  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '0+0x13 stale'}
-  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-0"}', values: '_x1 3104768 3190784 3395584 3489792+0x2 3497984+12288x2 3543040 3559424 3592192 3670016 3780608 stale'}
-  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-1"}', values: '3088384 3104768 3256320 3420160 3481600 3481600 3485696 3506176 3514368 3526656 3563520 3579904 3584000 3756032 stale'}
-  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-0"}', values: '_x1 3084288 3190784 3383296 3452928 3424256 3440640 3461120 3493888 3497984 3514368 3555328 3551232 3661824 3690496 stale'}
-  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-1"}', values: '3055616 3104768 3190784 3317760 3395584 3436544 3481600 3506176 3493888 3506176 3547136 3579904 3575808 3698688 stale'}
-  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="4fe026207995a320",job="etcd",node="master-1"}', values: '1+0x13 stale'}
-  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="b83f7752604dc923",job="etcd",node="master-1"}', values: '1+0x13 stale'}
-  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="c35b71d297498dc2",job="etcd",node="master-1"}', values: '1+0x13 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-1"}', values: '4+0x13 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-1"}', values: '4+0x13 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-1"}', values: '4+0x11 6 6 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-1"}', values: '4+0x5 6+0x5 8 8 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-1"}', values: '4+0x5 6+0x5 8 8 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-1"}', values: '6+0x5 8+0x5 10 10 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-1"}', values: '8+0x5 10+0x5 12 12 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-1"}', values: '10+0x5 12+0x5 14 14 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-1"}', values: '12+0x5 14+0x5 16 16 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-0"}', values: '_x1 4+0x13 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-0"}', values: '_x1 4+0x13 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-0"}', values: '_x1 16+1x4 22+1x5 29+1x2 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-0"}', values: '_x1 18+1x4 24+1x5 31+1x2 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-1"}', values: '4+0x13 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="1.6384",node="master-1"}', values: '4+0x13 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-1"}', values: '15+1x5 22+1x5 29 30 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-1"}', values: '17+1x5 24+1x5 31 32 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-0"}', values: '_x1 4+0x13 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-0"}', values: '_x1 4+0x13 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-0"}', values: '_x1 4+0x10 6+0x2 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.2048",node="master-0"}', values: '_x1 4+0x4 6+0x5 8+0x2 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-0"}', values: '_x1 4+0x4 6+0x5 8+0x2 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-0"}', values: '_x1 6+0x4 8+0x5 10+0x2 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-0"}', values: '_x1 8+0x4 10+0x5 12+0x2 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-0"}', values: '_x1 10+0x4 12+0x5 14+0x2 stale'}
-  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-0"}', values: '_x1 12+0x4 14+0x5 16+0x2 stale'}
-  - {series: 'etcd_server_has_leader{job="etcd",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'etcd_server_has_leader{job="etcd",node="master-1"}', values: '1+0x13 stale'}
-  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="4fe026207995a320"}', values: '_x1 1+0x13 stale'}
-  - {series: 'etcd_server_id{job="etcd",node="master-1",server_id="c35b71d297498dc2"}', values: '1+0x13 stale'}
-  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-1"}', values: '1+0x13 stale'}
-  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-0"}', values: '_x1 0+0x13 stale'}
-  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-1"}', values: '0+0x13 stale'}
-  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-0"}', values: '_x1 8589934592+0x13 stale'}
-  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-1"}', values: '8589934592+0x13 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-0"}', values: '_x1 1+0x11 2 2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-1"}', values: '0+0x12 1 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-0"}', values: '_x1 17 19 20 22+4x2 30 31+0x2 32 34+0x2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-1"}', values: '1+0x5 2+0x7 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="LeaseGrant",job="etcd",node="master-1"}', values: '20+1x9 31+1x3 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-0"}', values: '_x1 193 206 217 229 244 257 268 281+10x2 314 327+11x2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-1"}', values: '110 120 128 137 145 156 166+9x3 201 211 219 228 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-0"}', values: '_x1 847 887 907 941 974 1011 1037 1068 1090 1118 1147 1184 1211 1245 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-1"}', values: '820 857 910 938 974 1020 1055 1081 1115 1139 1170 1198 1233 1259 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-1"}', values: '1+0x13 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-0"}', values: '_x1 194 207 218 231+15x2 272 285 295 306 320 332+11x2 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-1"}', values: '181+13x2 218 230 246 261+12x2 295 306 320 331 343 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-0"}', values: '_x1 315+7x4 349 357+6x3 383 390 396 401 stale'}
-  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-1"}', values: '462 468 488+10x2 522 525 526 529 531 535 536 539 545 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-0"}', values: '_x1 7 7 8 8 9+0x9 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-0"}', values: '_x1 12 12 13 13+2x2 17+0x4 18+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-0"}', values: '_x1 17 19+1x2 25 29 29 30+0x2 31 33+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-0"}', values: '_x1 17 19 20 22+4x2 30 31+0x2 32 34+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-0"}', values: '_x1 17 19 20 22+4x2 30 31+0x2 32 34+0x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-1"}', values: '0+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-1"}', values: '1+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-1"}', values: '1+0x5 2+0x7 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-1"}', values: '1+0x5 2+0x7 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.005",node="master-1"}', values: '16+0x8 17+0x4 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.01",node="master-1"}', values: '17+0x4 18+1x2 20+1x2 22 23 23 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.025",node="master-1"}', values: '19+1x9 30+1x3 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.05",node="master-1"}', values: '20+1x9 31+1x3 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="+Inf",node="master-1"}', values: '20+1x9 31+1x3 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-0"}', values: '_x1 181+11x2 211 222 235+10x2 263 271+11x4 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-0"}', values: '_x1 187 200 211 220 231 244+11x2 276 286 299+11x3 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-0"}', values: '_x1 191 204 215 227 241 254 265 278+10x2 312 324+11x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-0"}', values: '_x1 193 206 217 229 244 257 268 281+10x2 315 327+11x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-0"}', values: '_x1 193 206 217 229 244 257 268 281+10x2 315 327+11x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-1"}', values: '105 114 122 131+8x3 164 173+8x4 214 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-1"}', values: '108 118 126 135 143 152 160+9x3 195 205 213 222 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-1"}', values: '109 119 127 136 144 155+9x4 199 209 217 226 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-1"}', values: '110 120 128 137 145 156 166+9x3 201 211 219 228 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-1"}', values: '110 120 128 137 145 156 166+9x3 201 211 219 228 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-0"}', values: '_x1 643 660 668 682 699 712 730 741 748 762 777 796 811 836 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-0"}', values: '_x1 757 782 797 821 842 862 885 906 919 939 964 993 1014 1045 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-0"}', values: '_x1 827 865 885 918 947 982 1007 1035 1056 1084 1113 1149 1176 1209 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-0"}', values: '_x1 846 885 905 939 970 1007 1033 1064 1086 1114 1144 1180 1207 1241 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-0"}', values: '_x1 846 885 905 939 972 1009 1035 1066 1088 1116 1146 1182 1209 1243 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-0"}', values: '_x1 847 887 907 941 974 1011 1037 1068 1090 1118 1148 1184 1211 1245 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-0"}', values: '_x1 847 887 907 941 974 1011 1037 1068 1090 1118 1148 1184 1211 1245 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-1"}', values: '471 488 498 503 510 520 528 535 540 546 554 560 569 580 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-1"}', values: '638 670 698 716 735 756 775 790 804 820 838 851 876 899 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-1"}', values: '780 816 859 885 914 950 979 1003 1032 1056 1086 1111 1144 1170 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-1"}', values: '804 842 890 918 952 991 1024 1050 1083 1107 1138 1167 1201 1227 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-1"}', values: '820 858 910 938 974 1020 1055 1081 1115 1139 1170 1199 1233 1259 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-1"}', values: '820 858 910 938 974 1020 1055 1081 1115 1139 1170 1199 1233 1259 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-0"}', values: '_x1 0+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.25",node="master-0"}', values: '_x1 0+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.5",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-1"}', values: '0+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.25",node="master-1"}', values: '0+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.5",node="master-1"}', values: '1+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-1"}', values: '1+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-0"}', values: '_x1 193 206 217 229+15x2 270 283 293 304 318 330+11x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-0"}', values: '_x1 194 207 218 230+15x2 271 284 294 305 319 331+11x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-0"}', values: '_x1 194 207 218 231+15x2 272 285 295 306 320 332+11x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-0"}', values: '_x1 194 207 218 231+15x2 272 285 295 306 320 332+11x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-1"}', values: '180+13x2 217 229 243 258+12x2 292 303 316 327 339 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-1"}', values: '180+13x2 217 229+15x2 271 283 293 304 318 329 341 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-1"}', values: '181+13x2 218 230+15x2 272 284 294 305 319 330 342 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.05",node="master-1"}', values: '181+13x2 218 230 246 261+12x2 295 306 320 331 343 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-1"}', values: '181+13x2 218 230 246 261+12x2 295 306 320 331 343 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-0"}', values: '_x1 244 246+3x3 257 261 263 264 267 269 273+3x2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-0"}', values: '_x1 285 289 296+4x3 316 319 321 327 334 339 343 348 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-0"}', values: '_x1 311 317+7x3 343 351 357 361 367 375+6x2 392 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-0"}', values: '_x1 314 320+7x3 347 355+6x3 381 388 394 399 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-0"}', values: '_x1 314+7x4 348 356+6x3 382 389 395 400 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.25",node="master-0"}', values: '_x1 315+7x4 349 357+6x3 383 390 396 401 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-0"}', values: '_x1 315+7x4 349 357+6x3 383 390 396 401 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-1"}', values: '249+3x2 255 255 257+0x7 260 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-1"}', values: '369 373 382 387 393 396 398+1x2 402 405+1x2 413 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-1"}', values: '448 454 472 482 491 502 505 506 509 511 514 515 517 523 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-1"}', values: '459 465 485+10x2 517 520 521 524 526 530 531 534 540 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-1"}', values: '462 468 488+10x2 522 525 526 529 531 535 536 539 545 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-1"}', values: '462 468 488+10x2 522 525 526 529 531 535 536 539 545 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-0"}', values: '_x1 0+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.25",node="master-0"}', values: '_x1 0+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.5",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-0"}', values: '_x1 1+0x11 2 2 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-1"}', values: '0+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-1"}', values: '0+0x13 stale'}
-  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-1"}', values: '0+0x12 1 stale'}
-  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-0"}', values: '_x1 1154+1195x13 stale'}
-  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-1"}', values: '-41+1195x13 stale'}
-  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-0"}', values: '_x1 0+0x13 stale'}
-  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x13 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '150 163 178 192 209 215 226 235 243 253 260+11x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '154 167 182 196 213 219 230 239 247 257 264+11x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '155 168 183 197 214 220 231 240 248 258 265+11x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '155 168 183 197 214 220 231 240 248 258 265+11x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '153+16x2 195 212 219 230 240 247 257 266+11x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '156+16x2 198 215 222 233 243 250 260 269+11x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-1"}', values: '157+16x2 199 216 223 234 244 251 261 270+11x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '158+16x2 200 217 224 235 245 252 262 271+11x2 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '158+16x2 200 217 224 235 245 252 262 271+11x2 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '0+0x12 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '0+0x12 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '0+0x12 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '0+0x12 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-0"}', values: '2752512 2846720 2928640 3006464 3104768 3104768 3125248 3137536 3158016 3166208 3182592 3309568 3309568 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-1"}', values: '2732032 2822144 2916352 3002368 3084288 3084288+16384x2 3137536 3162112 3178496 3215360 3256320 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-0"}', values: '2707456 2797568 2867200 3006464 3104768 3072000 3125248 3125248 3158016 3166208 3158016 3301376 3235840 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-1"}', values: '2711552 2752512 2916352 2945024 3072000 3035136 3100672 3104768 3125248 3133440 3170304 3215360 3219456 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '1+0x12 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '1+0x12 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '1+0x12 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="4fe026207995a320",job="etcd",node="master-1"}', values: '1+0x12 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="b83f7752604dc923",job="etcd",node="master-1"}', values: '1+0x12 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="c35b71d297498dc2",job="etcd",node="master-1"}', values: '1+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-1"}', values: '4+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-1"}', values: '4+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.4096",node="master-1"}', values: '4+0x9 6+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.8192",node="master-1"}', values: '4+0x9 6+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="1.6384",node="master-1"}', values: '4+0x3 6+0x5 8+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="3.2768",node="master-1"}', values: '6+0x3 8+0x5 10+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-1"}', values: '8+0x3 10+0x5 12+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-0"}', values: '4+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-0"}', values: '4+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-0"}', values: '8+0x3 10+1x5 17+1x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-1"}', values: '4+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="3.2768",node="master-1"}', values: '4+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-1"}', values: '8+0x3 10+1x5 17+1x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-0"}', values: '4+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.4096",node="master-0"}', values: '4+0x12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.8192",node="master-0"}', values: '4+0x9 6+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="1.6384",node="master-0"}', values: '4+0x3 6+0x5 8+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="3.2768",node="master-0"}', values: '6+0x3 8+0x5 10+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-0"}', values: '8+0x3 10+0x5 12+0x2 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-0"}', values: '1+0x12 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-1"}', values: '1+0x12 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="4fe026207995a320"}', values: '1+0x12 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-1",server_id="c35b71d297498dc2"}', values: '1+0x12 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-0"}', values: '2+0x12 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-1"}', values: '2+0x12 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-0"}', values: '0+0x12 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-1"}', values: '0+0x12 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-0"}', values: '8589934592+0x12 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-1"}', values: '8589934592+0x12 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-0"}', values: '1+0x12 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-1"}', values: '0+0x11 1 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="Range",job="etcd",node="master-0"}', values: '1+0x12 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="Range",job="etcd",node="master-1"}', values: '1+0x12 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-0"}', values: '5+3x2 15+2x2 19 20+0x2 21 23 23 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="LeaseGrant",job="etcd",node="master-1"}', values: '11 11 13 13 15 15 18 18 20 20 22 22 24 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-0"}', values: '81 95 107 123 134 148 159 172 182 195 206 220 231 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-1"}', values: '40+9x2 69+9x4 113 123 131+9x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-0"}', values: '573 603 632 668 702 743 775+33x2 875 904 939 967 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-1"}', values: '614 656 705 738 794 829 863 898 938 968 1004 1037 1069 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-0"}', values: '0+0x2 1+0x9 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-1"}', values: '0+0x3 1+0x8 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-0"}', values: '81+13x2 124 136 150 161 175 185 198 209 223 234 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-1"}', values: '82+13x2 125 139+12x3 186+12x2 223 235 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-0"}', values: '240 247 256+7x2 275 284 292 297 304 310 319 326 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-1"}', values: '397 407 428 438 460 460 464+2x2 472 474 477 482 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Range",job="etcd",node="master-1"}', values: '1+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-0"}', values: '2+3x2 12+2x2 16 17+0x2 18 20 20 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-0"}', values: '5+3x2 15+2x2 19 20+0x2 21 23 23 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-0"}', values: '5+3x2 15+2x2 19 20+0x2 21 23 23 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.005",node="master-1"}', values: '10 10 12 12 14 14 17 17 19 19 21 21 23 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.01",node="master-1"}', values: '11 11 13 13 15 15 18 18 20 20 22 22 24 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="+Inf",node="master-1"}', values: '11 11 13 13 15 15 18 18 20 20 22 22 24 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-0"}', values: '75 89 101 117 128 142 153 166 176 189 200 214 225 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-0"}', values: '80 94 106 122 133 147 158 171 181 194 205 219 230 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.25",node="master-0"}', values: '80 94 106 122 133 147 158 171 181 194 205 219 230 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.5",node="master-0"}', values: '81 95 107 123 134 148 159 172 182 195 206 220 231 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-0"}', values: '81 95 107 123 134 148 159 172 182 195 206 220 231 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-1"}', values: '40+9x2 69+9x4 113 123 131+9x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-1"}', values: '40+9x2 69+9x4 113 123 131+9x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-0"}', values: '512 542 571 607 639 680 712 745 777 810 839 874 901 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-0"}', values: '563 593 622 658 692 733 765+33x2 865 894 929 957 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-0"}', values: '571 601 630 666 700 741 773+33x2 873 902 937 965 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-0"}', values: '571 601 630 666 700 741 773+33x2 873 902 937 965 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-0"}', values: '572 602 631 667 701 742 774+33x2 874 903 938 966 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-0"}', values: '572 602 631 667 701 742 774+33x2 874 903 938 966 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="1",node="master-0"}', values: '574 604 633 669 703 744 776+33x2 876 905 940 968 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-0"}', values: '574 604 633 669 703 744 776+33x2 876 905 940 968 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-1"}', values: '569 609 658 691 747 782 816 851 891 920 956+32x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-1"}', values: '603 645 694 727 783 818 852 887 927 956 992 1025 1057 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-1"}', values: '612 654 703 736 792 827 861 896 936 966 1002 1035 1067 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-1"}', values: '612 654 703 736 792 827 861 896 936 966 1002 1035 1067 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-1"}', values: '613 655 704 737 793 828 862 897 937 967 1003 1036 1068 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-1"}', values: '613 655 704 737 793 828 862 897 937 967 1003 1036 1068 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="1",node="master-1"}', values: '616 658 707 740 796 831 865 900 940 970 1006 1039 1071 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-1"}', values: '616 658 707 740 796 831 865 900 940 970 1006 1039 1071 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-0"}', values: '0+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.025",node="master-0"}', values: '0+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.05",node="master-0"}', values: '0+0x2 1+0x9 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-0"}', values: '0+0x2 1+0x9 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-1"}', values: '0+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.01",node="master-1"}', values: '0+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.025",node="master-1"}', values: '0+0x3 1+0x8 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-1"}', values: '0+0x3 1+0x8 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-0"}', values: '81+13x2 124 136 150 161 175 185 198 209 223 234 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-0"}', values: '81+13x2 124 136 150 161 175 185 198 209 223 234 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-1"}', values: '82+13x2 125 139+12x3 186+12x2 223 235 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-1"}', values: '82+13x2 125 139+12x3 186+12x2 223 235 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-0"}', values: '222 228 237+7x2 256 265 273 278 285 291 300 307 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-0"}', values: '238 245 254+7x2 273 282 290 295 302 308 317 324 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-0"}', values: '240 247 256+7x2 275 284 292 297 304 310 319 326 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-0"}', values: '240 247 256+7x2 275 284 292 297 304 310 319 326 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-1"}', values: '370 380 401 411 433 433 437+2x2 445 447 450 455 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-1"}', values: '392 402 423 433 455 455 459+2x2 467 469 472 477 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-1"}', values: '396 406 427 437 459 459 463+2x2 471 473 476 481 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-1"}', values: '397 407 428 438 460 460 464+2x2 472 474 477 482 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-1"}', values: '397 407 428 438 460 460 464+2x2 472 474 477 482 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-0"}', values: '0+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.05",node="master-0"}', values: '0+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.1",node="master-0"}', values: '1+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-0"}', values: '1+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-1"}', values: '0+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-1"}', values: '0+0x12 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-1"}', values: '0+0x11 1 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x2 3595+1195x9 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x3 4795+1195x8 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x12 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x12 stale'}
   - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MachineNotDeleting"}', values: '1+0x12 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-client",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-metric-client",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="served"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="served"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="served"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="served"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="served"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="served"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="stored"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-client",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-metric-client",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="served"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="served"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="served"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="served"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="served"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="served"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="stored"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_desired_voters{job="metrics"}', values: '3+0x12 stale'}
   - {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="false",job="metrics"}', values: '0.1+0x12 stale'}
-  - {series: 'openshift_etcd_operator_last_pass_timestamp_seconds{job="metrics"}', values: '-8 1193 2391 3593 4794 5992 7193 8392 9587 10792+1195x2 14394 stale'}
-  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="leader"}', values: '1+0x12 stale'}
-  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="voter"}', values: '1+0x12 stale'}
+  - {series: 'openshift_etcd_operator_last_pass_timestamp_seconds{job="metrics"}', values: '-5 1193+1201x2 4793 5994 7193 8388 9593+1195x2 13195 14394 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="voter"}', values: '1+0x12 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="leader"}', values: '1+0x12 stale'}
   - {series: 'openshift_etcd_operator_member{health="unhealthy",id="b83f7752604dc923",job="metrics",member="master-2",role="voter"}', values: '1+0x12 stale'}
   - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="leader"}', values: '1+0x12 stale'}
   - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="learner"}', values: '0+0x12 stale'}
@@ -211,42 +185,42 @@ tests:
   - {series: 'openshift_etcd_operator_refused_actions{about="membership",action="RemoveMember",job="metrics",rule="R6.1"}', values: '1+0x12 stale'}
   - {series: 'openshift_etcd_operator_refused_actions{about="revision",action="Create",job="metrics",rule="R8.1"}', values: '1+0x12 stale'}
   - {series: 'openshift_etcd_operator_replacements_total{job="metrics"}', values: '0+0x12 stale'}
-  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="metrics-signer-ca"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="signer-ca"}', values: '79.99925276 79.99925276 79.998758624 79.998630194+0x2 79.998427866+0x3 79.998249588 79.998249588 79.99807188 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="apiservices.apiregistration.k8s.io"}', values: '_x1 26396+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="clusterrolebindings"}', values: '_x1 38905+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="clusterroles"}', values: '_x1 75144+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="configmaps"}', values: '_x1 67345+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '_x1 934638+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="etcds.operator.openshift.io"}', values: '_x1 91966+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="events"}', values: '_x1 121584+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="machines.machine.openshift.io"}', values: '_x1 45459+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="nodes"}', values: '_x1 83806+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="pods"}', values: '_x1 108337+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="apiservices.apiregistration.k8s.io"}', values: '26396+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterrolebindings"}', values: '38905+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterroles"}', values: '75144+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="configmaps"}', values: '67345+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '934638+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="etcds.operator.openshift.io"}', values: '91966+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="events"}', values: '121584+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="machines.machine.openshift.io"}', values: '45459+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="nodes"}', values: '83806+0x13 stale'}
-  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="pods"}', values: '108337+0x13 stale'}
-  - {series: 'process_start_time_seconds{job="etcd",node="master-0"}', values: '_x1 -26880+0x13 stale'}
-  - {series: 'process_start_time_seconds{job="etcd",node="master-1"}', values: '-26880+0x13 stale'}
-  - {series: 'process_start_time_seconds{job="metrics"}', values: '-14400+0x12 stale'}
-  - {series: 'scrape_samples_scraped{job="etcd",node="master-0"}', values: '_x1 2178+0x13 stale'}
-  - {series: 'scrape_samples_scraped{job="etcd",node="master-1"}', values: '2175+0x13 stale'}
-  - {series: 'scrape_samples_scraped{job="etcd",node="master-2"}', values: '_x1 0+0x13 stale'}
-  - {series: 'scrape_samples_scraped{job="metrics"}', values: '1862 1862 1863+0x10 0+0x7 stale'}
-  - {series: 'up{job="etcd",node="master-0"}', values: '_x1 1+0x13 stale'}
-  - {series: 'up{job="etcd",node="master-1"}', values: '1+0x13 stale'}
-  - {series: 'up{job="etcd",node="master-2"}', values: '_x1 0+0x13 stale'}
-  - {series: 'up{job="metrics"}', values: '1+0x12 0+0x7 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="metrics-signer-ca"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="signer-ca"}', values: '79.999426755 79.999426755 79.999246943+0x2 79.999071263+0x2 79.998893464+0x2 79.998715621 79.998715621 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="clusterrolebindings"}', values: '_x3 38905+0x9 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="clusterroles"}', values: '_x3 75144+0x9 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="configmaps"}', values: '_x3 105620+0x9 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '_x3 934638+0x9 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="etcds.operator.openshift.io"}', values: '_x3 329959+0x9 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="events"}', values: '_x3 189786+0x9 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="machines.machine.openshift.io"}', values: '_x3 61082+0x9 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="nodes"}', values: '_x3 103264+0x9 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="pods"}', values: '_x3 246770+0x9 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="secrets"}', values: '_x3 81798+0x9 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterrolebindings"}', values: '_x4 38905+0x8 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterroles"}', values: '_x4 75144+0x8 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="configmaps"}', values: '_x4 115620+0x8 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '_x4 934638+0x8 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="etcds.operator.openshift.io"}', values: '_x4 351924+0x8 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="events"}', values: '_x4 194050+0x8 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="machines.machine.openshift.io"}', values: '_x4 61082+0x8 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="nodes"}', values: '_x4 108310+0x8 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="pods"}', values: '_x4 272573+0x8 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="secrets"}', values: '_x4 81798+0x8 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-0"}', values: '-14400+0x12 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-1"}', values: '-14400+0x12 stale'}
+  - {series: 'process_start_time_seconds{job="metrics"}', values: '-4560+0x12 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-0"}', values: '2166+0x2 2176+0x9 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-1"}', values: '2166 2166 2168 2168 2178+0x8 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-2"}', values: '_x1 0+0x12 stale'}
+  - {series: 'scrape_samples_scraped{job="metrics"}', values: '1806 1860 1861+0x10 0+0x6 stale'}
+  - {series: 'up{job="etcd",node="master-0"}', values: '1+0x12 stale'}
+  - {series: 'up{job="etcd",node="master-1"}', values: '1+0x12 stale'}
+  - {series: 'up{job="etcd",node="master-2"}', values: '_x1 0+0x12 stale'}
+  - {series: 'up{job="metrics"}', values: '1+0x12 0+0x6 stale'}
   promql_expr_test:
   - expr: group by (alertname, node) (last_over_time(ALERTS{alertstate="firing",alertname!="etcdMemberCommunicationSlow"}[1d]))
-    eval_time: 6h40m0s
+    eval_time: 6h20m0s
     exp_samples:
     - {labels: '{alertname="etcdCertificateRenewalLate"}', value: 1}
     - {labels: '{alertname="etcdSignerCAExpirationWarning"}', value: 1}
