@@ -221,7 +221,7 @@ var passive = []string{"wait", "hold", "expect", "assert", "release", "sleep", "
 func kindOf(step scenario.Step) string {
 	switch action := step.Action.(type) {
 	case *scenario.Operator:
-		if _, harms := faults.OnOperator[action.Do]; !harms {
+		if _, undone := faults.NamedOnOperator(action.Do); undone {
 			return ""
 		}
 		return action.Do + " the operator"

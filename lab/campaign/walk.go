@@ -92,7 +92,7 @@ type walker struct {
 	moved       int
 	// fragile: a member was lost for good, and what takes its place may not vote yet.
 	fragile bool
-	// noOperator: it is paused or stopped.
+	// noOperator: a fault keeps it down until the walk undoes that.
 	noOperator bool
 	// revision is that of etcd's pods once they are as they were last set.
 	revision int
@@ -169,13 +169,10 @@ func (w *walker) choices() []choice {
 	// the removal would need may be away.
 	delete := len(w.deletable()) > 0 && !w.fragile && len(w.leave) < mostLeaving
 	quiet := !w.fragile && w.taken() == 0 && !w.noOperator && len(w.opened) == 0
-	choices := []choice{
+	choices := slices.Concat([]choice{
 		{5, delete, w.replace},
 		{2, quiet && free && len(w.leave) == 0, w.destroy},
-		{3, !w.noOperator, w.endOperator},
-		{2, !w.noOperator && room, func() { w.holdOperator("pause") }},
-		{1, !w.noOperator && room, func() { w.holdOperator("stop") }},
-		{1, !w.noOperator && room, func() { w.holdOperator("partition") }},
+	}, w.operatorChoices(room), []choice{
 		{2, free, w.strip},
 		{2, free && room, w.drain},
 		{1, free && room, w.cordon},
@@ -185,7 +182,7 @@ func (w *walker) choices() []choice {
 		{1, spare && room && !w.noOperator, w.set},
 		{2, quiet, w.settle},
 		{4, len(w.opened) > 0, func() { w.close(w.random.IntN(len(w.opened))) }},
-	}
+	})
 	for _, f := range faults.All {
 		choices = append(choices, choice{f.Often, harm && len(w.targets(f)) > 0, func() { w.fault(f) }})
 	}
@@ -293,17 +290,30 @@ func (w *walker) runs() {
 	w.step(`run: {command: [sh, -c, 'ls -l /proc/[0-9]*/exe 2>/dev/null | grep -q cluster-etcd-operator'], within: 1m}`)
 }
 
-func (w *walker) endOperator() {
-	w.runs()
-	w.step("operator: {do: %s}", pick(w.random, []string{"kill", "kill", "restart"}))
+// operatorChoices are the faults of the operator. Those that end by themselves are one
+// choice with a draw of its own: to split it would change the walk of every seed.
+func (w *walker) operatorChoices(room bool) []choice {
+	var brief []faults.OperatorFault
+	var lasting []choice
+	for _, f := range faults.OnOperator {
+		if f.Undo == "" {
+			brief = append(brief, slices.Repeat([]faults.OperatorFault{f}, f.Often)...)
+		} else {
+			lasting = append(lasting, choice{f.Often, !w.noOperator && room, func() { w.harmOperator(f) }})
+		}
+	}
+	return append([]choice{{len(brief), !w.noOperator, func() { w.harmOperator(pick(w.random, brief)) }}}, lasting...)
 }
 
-func (w *walker) holdOperator(do string) {
+func (w *walker) harmOperator(f faults.OperatorFault) {
 	w.runs()
-	w.step("operator: {do: %s}", do)
+	w.step("operator: {do: %s}", f.Name)
+	if f.Undo == "" {
+		return
+	}
 	w.noOperator = true
 	w.begin(nil, false, func() {
-		w.step("operator: {do: %s}", faults.OnOperator[do])
+		w.step("operator: {do: %s}", f.Undo)
 		// One that was paused for longer than its lease ends by itself now.
 		w.step("sleep: {for: 3s}")
 		w.noOperator = false

@@ -92,12 +92,12 @@ func (s *state) follow(step scenario.Step) string {
 		return needs(action.Host)
 	case *scenario.Operator:
 		was := s.operator
-		undo, harms := faults.OnOperator[action.Do]
+		harm, undone := faults.NamedOnOperator(action.Do)
 		s.operator = ""
-		if undo != "" {
+		if !undone && harm.Undo != "" {
 			s.operator = action.Do
 		}
-		if harms && was != "" || !harms && faults.OnOperator[was] != action.Do {
+		if !undone && was != "" || undone && was != harm.Name {
 			return "the operator is not as " + action.Do + " needs it"
 		}
 	case *scenario.Node:

@@ -24,9 +24,7 @@ const (
 	Exec Operation = "exec"
 	// Host does Action to the host Name.
 	Host Operation = "host"
-	// Operator keeps the operator from being started again (Action stop), or
-	// starts it (start). Stopping leaves the process alone. It also cuts the
-	// operator's way to the API server (partition), and heals it (heal).
+	// Operator does Action of package faults to the operator, but sends no signal.
 	Operator Operation = "operator"
 )
 

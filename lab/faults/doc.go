@@ -1,4 +1,4 @@
-// Package faults is the one list of what the lab can do to a host, and how that is
+// Package faults lists what the lab can do to a host or to the operator, and how that is
 // undone. Scenarios, random walks, the verdict, the report and `etcdlab host` all read
 // it: a new fault is one entry.
 package faults

@@ -68,7 +68,7 @@ var (
 	resumeEtcd = Act{Name: "resume-etcd", Help: "undo pause-etcd, or slow-etcd", Do: signalEtcd(unix.SIGCONT)}
 )
 
-// All are the faults.
+// All are the faults of hosts.
 var All = []Fault{
 	{
 		Act:  Act{Name: "terminate", Help: "pull the plug; the disk stays", Do: Host.Terminate},
@@ -159,6 +159,33 @@ func Acts() []Act {
 	return acts
 }
 
-// OnOperator is what can be done to the operator's process, and what undoes it. One
-// that is killed or restarted comes back by itself.
-var OnOperator = map[string]string{"kill": "", "restart": "", "pause": "resume", "stop": "start", "partition": "heal"}
+// OperatorFault is something that harms the operator. The operator is down by each one.
+type OperatorFault struct {
+	// Undo names the act that ends it. Without one, it lasts until another operator runs.
+	Name, Undo, Help string
+	// Signal and UndoSignal go to the operator's process, unless they are 0.
+	Signal, UndoSignal syscall.Signal
+	// Holds: the lab starts no operator meanwhile. Cuts: it cuts the way to the API server.
+	Holds, Cuts bool
+	// Often is as in Fault.
+	Often int
+}
+
+// OnOperator are the faults of the operator.
+var OnOperator = []OperatorFault{
+	{Name: "kill", Help: "kill it (SIGKILL); the lab starts it again", Signal: unix.SIGKILL, Often: 2},
+	{Name: "restart", Help: "end it (SIGTERM); the lab starts it again", Signal: unix.SIGTERM, Often: 1},
+	{Name: "pause", Undo: "resume", Help: "stop its process (SIGSTOP)", Signal: unix.SIGSTOP, UndoSignal: unix.SIGCONT, Often: 2},
+	{Name: "stop", Undo: "start", Help: "end it (SIGTERM) and keep it from starting", Signal: unix.SIGTERM, Holds: true, Often: 1},
+	{Name: "partition", Undo: "heal", Help: "cut it off from the API server, so that it loses its lease; it still reaches etcd", Cuts: true, Often: 1},
+}
+
+// NamedOnOperator is Named for the faults of the operator.
+func NamedOnOperator(name string) (f *OperatorFault, undone bool) {
+	for i, f := range OnOperator {
+		if name != "" && (name == f.Name || name == f.Undo) {
+			return &OnOperator[i], name == f.Undo
+		}
+	}
+	return nil, false
+}

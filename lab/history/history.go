@@ -110,7 +110,7 @@ const (
 	HookStripped = "hook stripped"
 	// MachineForced: the scenario removes the finalizers of the Machine Subject.
 	MachineForced = "machine force-deleted"
-	// OperatorDown: the operator was killed, stopped or paused.
+	// OperatorDown: a fault keeps the operator from working.
 	OperatorDown = "operator down"
 	// HostDown: the host Subject was powered off, cut off, paused, or its etcd was.
 	HostDown = "host down"

@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/lab/certs"
+	"github.com/openshift/cluster-etcd-operator/lab/faults"
 	"github.com/openshift/cluster-etcd-operator/lab/payload"
 )
 
@@ -202,29 +203,29 @@ func (p *Plane) operatorStopped() chan struct{} {
 
 var errNoOperator = errors.New("the lab was started without an operator")
 
-// wantOperator stops and starts the keeping of the operator, and cuts and heals
-// its way to the API server.
-func (p *Plane) wantOperator(action string) error {
-	if p.options.Operator == "" {
+// harmOperator does the lab's part of an act of package faults. Signals are left to
+// whoever asks.
+func (p *Plane) harmOperator(action string) error {
+	harm, undone := faults.NamedOnOperator(action)
+	switch {
+	case p.options.Operator == "":
 		return errNoOperator
-	}
-	switch action {
-	case "partition":
+	case harm == nil:
+		return fmt.Errorf("unknown action %q on the operator", action)
+	case harm.Cuts && undone:
+		return p.operatorWay.heal()
+	case harm.Cuts:
 		p.operatorWay.cut()
 		return nil
-	case "heal":
-		return p.operatorWay.heal()
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
-	case action == "stop" && p.operatorHeld == nil:
+	case harm.Holds && !undone && p.operatorHeld == nil:
 		p.operatorHeld = make(chan struct{})
-	case action == "start" && p.operatorHeld != nil:
+	case harm.Holds && undone && p.operatorHeld != nil:
 		close(p.operatorHeld)
 		p.operatorHeld = nil
-	case action != "stop" && action != "start":
-		return fmt.Errorf("unknown action %q on the operator", action)
 	}
 	return nil
 }

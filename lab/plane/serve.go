@@ -57,7 +57,7 @@ func (p *Plane) Answer(ctx context.Context, request control.Request, files []*os
 		}
 		return reply(control.Reply{})
 	case control.Operator:
-		if err := p.wantOperator(request.Action); err != nil {
+		if err := p.harmOperator(request.Action); err != nil {
 			return err
 		}
 		return reply(control.Reply{})

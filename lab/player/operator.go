@@ -8,12 +8,12 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
-	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
 
 	"github.com/openshift/cluster-etcd-operator/lab/control"
+	"github.com/openshift/cluster-etcd-operator/lab/faults"
 	"github.com/openshift/cluster-etcd-operator/lab/history"
 )
 
@@ -22,85 +22,71 @@ var errNoOperator = errors.New("no operator is running")
 // operatorDeadline is how long an operator may take to end or to be started.
 const operatorDeadline = 30 * time.Second
 
-// operator does something to the operator's process. That it is down is
-// recorded until another one runs.
-func (p *Player) operator(ctx, background context.Context, what string) error {
-	switch what {
-	case "start":
-		return p.startOperator(ctx)
-	case "partition", "heal":
-		return p.cutOperator(what == "partition")
+// operator does an act of package faults, and records while it keeps the operator down.
+func (p *Player) operator(ctx, background context.Context, act string) error {
+	harm, undone := faults.NamedOnOperator(act)
+	signal := harm.Signal
+	if undone {
+		signal = harm.UndoSignal
 	}
-	signal := map[string]syscall.Signal{"kill": unix.SIGKILL, "restart": unix.SIGTERM, "stop": unix.SIGTERM, "pause": unix.SIGSTOP, "resume": unix.SIGCONT}[what]
 	pid, err := p.findOperator(0)
-	if err != nil {
+	if err != nil && signal != 0 {
 		return err
 	}
-	if what == "stop" {
-		if err := askLab(control.Request{Operation: control.Operator, Action: what}); err != nil {
+	if !undone {
+		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.OperatorDown})
+	}
+	// The lab hears of it before the signal, or it would start the operator again.
+	if harm.Holds || harm.Cuts {
+		if err := askLab(control.Request{Operation: control.Operator, Action: act}); err != nil {
 			return err
 		}
 	}
-	if what != "resume" {
-		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.OperatorDown})
-	}
-	if err := unix.Kill(pid, signal); err != nil {
-		return fmt.Errorf("send %v to the operator: %w", signal, err)
-	}
-	switch what {
-	case "resume":
-		p.writer.Interval(history.Interval{To: p.writer.Now(), What: history.OperatorDown})
-	case "stop":
-		return p.awaitOperator(ctx, "did not end", func() bool { _, err := p.findOperator(0); return err != nil })
-	case "kill", "restart":
-		p.background.Go(func() {
-			for background.Err() == nil {
-				if _, err := p.findOperator(pid); err == nil {
-					p.writer.Interval(history.Interval{To: p.writer.Now(), What: history.OperatorDown})
-					p.say("the operator runs again")
-					return
-				}
-				p.pass(background, 100*time.Millisecond)
-			}
-		})
-	}
-	return nil
-}
-
-func (p *Player) startOperator(ctx context.Context) error {
-	if err := askLab(control.Request{Operation: control.Operator, Action: "start"}); err != nil {
-		return err
-	}
-	if err := p.awaitOperator(ctx, "was not started", func() bool { _, err := p.findOperator(0); return err == nil }); err != nil {
-		return err
-	}
-	p.writer.Interval(history.Interval{To: p.writer.Now(), What: history.OperatorDown})
-	return nil
-}
-
-// cutOperator cuts or heals the operator's way to the API server. One that is cut
-// off can keep no lease, and counts as down.
-func (p *Player) cutOperator(cut bool) error {
-	what, interval := "heal", history.Interval{To: p.writer.Now(), What: history.OperatorDown}
-	if cut {
-		what, interval = "partition", history.Interval{From: p.writer.Now(), What: history.OperatorDown}
-	}
-	p.writer.Interval(interval)
-	return askLab(control.Request{Operation: control.Operator, Action: what})
-}
-
-// awaitOperator returns when done does; failure says in the error what it has
-// not done.
-func (p *Player) awaitOperator(ctx context.Context, failure string, done func() bool) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, operatorDeadline, fmt.Errorf("the operator %s within %s", failure, operatorDeadline))
-	defer cancel()
-	for !done() {
-		p.pass(ctx, 100*time.Millisecond)
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
+	if signal != 0 {
+		if err := unix.Kill(pid, signal); err != nil {
+			return fmt.Errorf("send %v to the operator: %w", signal, err)
 		}
 	}
+	if harm.Holds {
+		if err := p.awaitOperator(ctx, undone); err != nil {
+			return err
+		}
+	}
+	if undone {
+		p.writer.Interval(history.Interval{To: p.writer.Now(), What: history.OperatorDown})
+	} else if harm.Undo == "" {
+		p.background.Go(func() { p.untilAnotherOperator(background, pid) })
+	}
 	return nil
+}
+
+// untilAnotherOperator waits for another operator than that one, and records that it runs.
+func (p *Player) untilAnotherOperator(ctx context.Context, pid int) {
+	for ctx.Err() == nil {
+		if _, err := p.findOperator(pid); err == nil {
+			p.writer.Interval(history.Interval{To: p.writer.Now(), What: history.OperatorDown})
+			p.say("the operator runs again")
+			return
+		}
+		p.pass(ctx, 100*time.Millisecond)
+	}
+}
+
+// awaitOperator waits until an operator runs or, if runs is false, until none does.
+func (p *Player) awaitOperator(ctx context.Context, runs bool) error {
+	failure := "did not end"
+	if runs {
+		failure = "was not started"
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, operatorDeadline, fmt.Errorf("the operator %s within %s", failure, operatorDeadline))
+	defer cancel()
+	for ctx.Err() == nil {
+		if _, err := p.findOperator(0); (err == nil) == runs {
+			return nil
+		}
+		p.pass(ctx, 100*time.Millisecond)
+	}
+	return context.Cause(ctx)
 }
 
 // findOperator returns the process id of the operator, other than that one.

@@ -255,8 +255,7 @@ func stepKind(text string) string {
 	first, on, _ := strings.Cut(text, " ")
 	harm, undone := faults.Named(first)
 	if on == "the operator" {
-		_, harms := faults.OnOperator[first]
-		undone = !harms
+		_, undone = faults.NamedOnOperator(first)
 	} else if harm == nil {
 		return cmp.Or(stepKinds[first], StepUser)
 	}

@@ -177,10 +177,7 @@ type (
 		As            string         `yaml:"as"`
 		Expect        string         `yaml:"expect"`
 	}
-	// Operator does to the operator: kill, restart (SIGTERM), pause, resume. The
-	// lab starts one again that has ended, unless the step was stop; start undoes
-	// that. Partition cuts its way to the API server until heal, the one to etcd
-	// stays.
+	// Operator does one of faults.OnOperator, or undoes it.
 	Operator struct {
 		Do string `yaml:"do"`
 	}

@@ -43,13 +43,12 @@ func (s *Step) problem() string {
 			oneOf(map[string]bool{"install-config": action.InstallConfig != nil, "merge": action.Merge != nil, "json": action.JSON != nil}),
 			action.objectProblem(), expectation(action.Expect))
 	case *Operator:
-		var known []string
-		for do, undo := range faults.OnOperator {
-			known = append(known, do, undo)
-		}
-		if action.Do == "" || !slices.Contains(known, action.Do) {
-			slices.Sort(known)
-			return "do must be one of " + strings.Join(slices.DeleteFunc(known, func(name string) bool { return name == "" }), ", ")
+		if harm, _ := faults.NamedOnOperator(action.Do); harm == nil {
+			problem := "do must name one of these faults, or undo it:"
+			for _, f := range faults.OnOperator {
+				problem += fmt.Sprintf("\n  %-16s %s", strings.TrimSuffix(f.Name+", "+f.Undo, ", "), f.Help)
+			}
+			return problem
 		}
 	case *Wait:
 		return given("until", action.Until)
