@@ -307,12 +307,6 @@ func (s *strip) scenario() {
 	s.y += 6
 }
 
-// lasts reports whether a fault is a span in the life of a host; others have no
-// end that anybody noted.
-func (s *strip) lasts(f Fault) bool {
-	return f.What == history.HostDown && !strings.HasPrefix(s.stepText(f.Step), "kill")
-}
-
 func (s *strip) stepText(number int) string {
 	if number == 0 {
 		return ""
@@ -370,11 +364,12 @@ func (s *strip) done(h Host, top px) []shape {
 		edge := shape{Kind: "rect", Class: "down-edge", X: min(x, plotWidth-2), Y: top, W: 2, H: s.y - top, Title: title}
 		// A host that is gone is not kept from anything.
 		f.To = min(f.To, max(gone, f.From))
-		switch {
-		case s.lasts(f) && s.meets(f.From, f.To):
+		// Only a host that is down has an end that somebody noted.
+		switch lasts := f.What == history.HostDown; {
+		case lasts && s.meets(f.From, f.To):
 			behind = append(behind, shape{Kind: "rect", Class: "down", X: x, Y: top, W: max(s.x(f.To)-x, narrow), H: s.y - top, Title: title}, edge)
 			say(x, f, f.What)
-		case !s.lasts(f) && s.within(f.From):
+		case !lasts && s.within(f.From):
 			behind = append(behind, edge)
 			say(x, f, f.What+" by the scenario")
 		}
