@@ -35,29 +35,20 @@ type Cloud interface {
 
 // CreateHost asks the running lab for a host that is powered on.
 func CreateHost(name, role, zone string) error {
-	_, err := ask(Request{Operation: createHost, Name: name, Role: role, Zone: zone})
+	_, err := Ask(Request{Operation: createHost, Name: name, Role: role, Zone: zone})
 	return err
 }
 
 // DeleteHost asks the running lab to remove a host.
 func DeleteHost(name string) error {
-	_, err := ask(Request{Operation: deleteHost, Name: name})
+	_, err := Ask(Request{Operation: deleteHost, Name: name})
 	return err
 }
 
 // FindHost asks the running lab for a host; nil means that there is none.
 func FindHost(name string) (*HostInfo, error) {
-	reply, err := ask(Request{Operation: findHost, Name: name})
+	reply, err := Ask(Request{Operation: findHost, Name: name})
 	return reply.Host, err
-}
-
-func ask(request Request) (Reply, error) {
-	connection, err := Call(request)
-	if err != nil {
-		return Reply{}, err
-	}
-	defer connection.Close()
-	return connection.Next()
 }
 
 // errNotCloud is returned by AnswerCloud for other operations.

@@ -118,6 +118,16 @@ func Call(request Request, files ...*os.File) (*Connection, error) {
 	return &Connection{socket: socket, replies: json.NewDecoder(socket)}, nil
 }
 
+// Ask sends a request with files attached, and returns the first reply.
+func Ask(request Request, files ...*os.File) (Reply, error) {
+	connection, err := Call(request, files...)
+	if err != nil {
+		return Reply{}, err
+	}
+	defer connection.Close()
+	return connection.Next()
+}
+
 // Next waits for a reply; one that carries an error becomes an error.
 func (c *Connection) Next() (Reply, error) {
 	var reply Reply

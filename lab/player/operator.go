@@ -38,7 +38,7 @@ func (p *Player) operator(ctx, background context.Context, act string) error {
 	}
 	// The lab hears of it before the signal, or it would start the operator again.
 	if harm.Holds || harm.Cuts {
-		if err := askLab(control.Request{Operation: control.Operator, Action: act}); err != nil {
+		if _, err := control.Ask(control.Request{Operation: control.Operator, Action: act}); err != nil {
 			return err
 		}
 	}

@@ -94,7 +94,7 @@ func (p *Player) host(background context.Context, act, host string) error {
 	if harm.Effect >= faults.Slow && !undone {
 		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.HostDown, Subject: host})
 	}
-	if err := askLab(control.Request{Operation: control.Host, Name: host, Action: act}); err != nil {
+	if _, err := control.Ask(control.Request{Operation: control.Host, Name: host, Action: act}); err != nil {
 		return fmt.Errorf("%w: %w", errUntaken, err)
 	}
 	switch {
@@ -127,16 +127,6 @@ func (p *Player) untilStartedAgain(ctx context.Context, before facts.Facts, host
 func startedAgain(before, now facts.Facts, host string) bool {
 	process := now.Process(host)
 	return now.MembersProblem == "" && process.PID != 0 && process != before.Process(host) && now.Member(host).Healthy
-}
-
-func askLab(request control.Request) error {
-	connection, err := control.Call(request)
-	if err != nil {
-		return err
-	}
-	defer connection.Close()
-	_, err = connection.Next()
-	return err
 }
 
 func (p *Player) hold(ctx context.Context, action *scenario.Hold) error {

@@ -22,7 +22,7 @@ func newStatus() *cobra.Command {
 		Short: "Print how the running lab is",
 		Args:  noArguments,
 		RunE: func(*cobra.Command, []string) error {
-			reply, err := call(control.Request{Operation: control.Status})
+			reply, err := control.Ask(control.Request{Operation: control.Status})
 			if err != nil {
 				return err
 			}
@@ -40,15 +40,6 @@ func newStatus() *cobra.Command {
 	}
 	command.Flags().BoolVar(&asJSON, "json", false, "print everything as JSON")
 	return command
-}
-
-func call(request control.Request, files ...*os.File) (control.Reply, error) {
-	connection, err := control.Call(request, files...)
-	if err != nil {
-		return control.Reply{}, err
-	}
-	defer connection.Close()
-	return connection.Next()
 }
 
 func newHost() *cobra.Command {
@@ -71,7 +62,7 @@ func newHost() *cobra.Command {
 			return nil
 		},
 		RunE: func(_ *cobra.Command, arguments []string) error {
-			_, err := call(control.Request{Operation: control.Host, Name: arguments[0], Action: arguments[1]})
+			_, err := control.Ask(control.Request{Operation: control.Host, Name: arguments[0], Action: arguments[1]})
 			return err
 		},
 	}
@@ -105,7 +96,7 @@ func execute(arguments []string) error {
 	if isTerminal(os.Stdin) && isTerminal(os.Stdout) {
 		return executeOnTerminal(request)
 	}
-	reply, err := call(request, os.Stdin, os.Stdout, os.Stderr)
+	reply, err := control.Ask(request, os.Stdin, os.Stdout, os.Stderr)
 	return exitWith(reply, err)
 }
 
