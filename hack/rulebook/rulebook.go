@@ -17,7 +17,7 @@ const File = "docs/rules.md"
 type Rule struct {
 	// ID is "R6.3", or "R6" for what a heading says.
 	ID string
-	// KeptBy are the packages that keep it, relative to the module; empty for a rule that nothing keeps yet.
+	// KeptBy are the packages that keep it, relative to the module.
 	KeptBy []string
 }
 
@@ -28,13 +28,10 @@ var (
 	ids    = regexp.MustCompile(`\b[RI][0-9]+(?:\.[0-9]+)?\b`)
 )
 
-const notKept = "*Not in this revision"
-
 // Parse reads the text of File. A rule that does not say who keeps it is kept as its heading says. It fails when a rule
 // occurs twice, has another anchor than Anchor gives, or when neither says who keeps it.
 func Parse(text string) ([]Rule, error) {
 	var rules []Rule
-	said := map[string]bool{}
 	for i, line := range strings.Split(text, "\n") {
 		line = strings.TrimSpace(line)
 		if match := start.FindStringSubmatch(line); match != nil {
@@ -52,13 +49,9 @@ func Parse(text string) ([]Rule, error) {
 		}
 		last := &rules[len(rules)-1]
 		if match := keeps.FindStringSubmatch(line); match != nil {
-			said[last.ID] = true
 			for _, q := range quoted.FindAllStringSubmatch(match[1], -1) {
 				last.KeptBy = append(last.KeptBy, path.Clean(q[1]))
 			}
-		}
-		if strings.Contains(line, notKept) {
-			said[last.ID] = true
 		}
 	}
 	var heading Rule
@@ -67,8 +60,8 @@ func Parse(text string) ([]Rule, error) {
 		switch {
 		case hasParts:
 			heading = r
-		case said[r.ID]:
-		case said[heading.ID] && strings.HasPrefix(r.ID, heading.ID+"."):
+		case len(r.KeptBy) > 0:
+		case len(heading.KeptBy) > 0 && strings.HasPrefix(r.ID, heading.ID+"."):
 			rules[i].KeptBy = heading.KeptBy
 		default:
 			return nil, fmt.Errorf("%s: rule %s does not say who keeps it", File, r.ID)

@@ -16,8 +16,8 @@ func TestParse(t *testing.T) {
 		want []Rule
 		err  string
 	}{
-		"a rule names the packages that keep it, and may add what is missing": {
-			text: "# Rules\n\n## <a id=\"r6\"></a>R6 Removing\n\n<a id=\"r6-1\"></a>**R6.1 Dead.** Text. *Kept by `pkg/a`, `pkg/b`; a part is not in this revision.*\n",
+		"a rule names the packages that keep it": {
+			text: "# Rules\n\n## <a id=\"r6\"></a>R6 Removing\n\n<a id=\"r6-1\"></a>**R6.1 Dead.** Text. *Kept by `pkg/a`, `pkg/b`.*\n",
 			want: []Rule{{ID: "R6"}, {ID: "R6.1", KeptBy: []string{"pkg/a", "pkg/b"}}},
 		},
 		"a heading may be a rule of its own": {
@@ -28,24 +28,20 @@ func TestParse(t *testing.T) {
 			text: "## <a id=\"r6\"></a>R6 Removing\n\n*Kept by `pkg/a`.*\n\n<a id=\"r6-1\"></a>**R6.1 Dead.** Text.\n\n<a id=\"r6-2\"></a>**R6.2 Replaced.** *Kept by `pkg/b`.*\n",
 			want: []Rule{{ID: "R6", KeptBy: []string{"pkg/a"}}, {ID: "R6.1", KeptBy: []string{"pkg/a"}}, {ID: "R6.2", KeptBy: []string{"pkg/b"}}},
 		},
-		"a rule may be kept by nobody yet": {
-			text: "<a id=\"r5-6\"></a>**R5.6 Limit.** Text. *Not in this revision.*\n",
-			want: []Rule{{ID: "R5.6"}},
-		},
 		"a rule that says nothing about it is an error": {
 			text: "<a id=\"r5-6\"></a>**R5.6 Limit.** Text.\n",
 			err:  "R5.6 does not say who keeps it",
 		},
 		"a heading without parts that says nothing is an error": {
-			text: "## <a id=\"r3\"></a>R3 Owner\n\nText.\n\n## <a id=\"r30\"></a>R30 Other\n\nText. *Not in this revision.*\n",
+			text: "## <a id=\"r3\"></a>R3 Owner\n\nText.\n\n## <a id=\"r30\"></a>R30 Other\n\nText. *Kept by `pkg/a`.*\n",
 			err:  "R3 does not say who keeps it",
 		},
 		"a rule that is there twice is an error": {
-			text: "<a id=\"r5-6\"></a>**R5.6 A.** *Not in this revision.*\n<a id=\"r5-6\"></a>**R5.6 B.** *Not in this revision.*\n",
+			text: "<a id=\"r5-6\"></a>**R5.6 A.** *Kept by `pkg/a`.*\n<a id=\"r5-6\"></a>**R5.6 B.** *Kept by `pkg/a`.*\n",
 			err:  "R5.6 is there twice",
 		},
 		"a wrong anchor is an error": {
-			text: "<a id=\"r5-7\"></a>**R5.6 A.** *Not in this revision.*\n",
+			text: "<a id=\"r5-7\"></a>**R5.6 A.** *Kept by `pkg/a`.*\n",
 			err:  `R5.6 has anchor "r5-7", want "r5-6"`,
 		},
 	} {
