@@ -277,11 +277,16 @@ func (j *judge) end() {
 	last := j.Facts[len(j.Facts)-1]
 	end := times(j.closing())
 	for _, name := range j.Start.Gone {
+		text, machine := "Machine "+name+" is gone", last.MachineNamed(name)
 		var faults []fault
-		if j.ended() && last.MachineNamed(name).Exists {
+		if j.ended() && machine.Exists {
+			if !machine.Deleting {
+				j.unproven(text, "L1", "nobody has deleted it")
+				continue
+			}
 			faults = append(faults, faultAt(end, "it is still there"))
 		}
-		j.claimOfEnd("Machine "+name+" is gone", "L1", faults, "")
+		j.claimOfEnd(text, "L1", faults, "")
 	}
 	if !j.Start.Unfinished {
 		var faults []fault

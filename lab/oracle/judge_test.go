@@ -645,6 +645,7 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		"a decision without a rule":                       {nil, func(w *world) { w.pass(8 * second).Rollout.Rule = "" }, silent, Broken, "rollout None"},
 		"a pass that finds nothing where a Machine waits": {nil, func(w *world) { w.pass(8 * second).Membership.Reason = "MembershipAsExpected" }, silent, Broken, "all is as expected, though Machine ma is deleting and hosts ma"},
 		"a Machine that stays":                            {stages()[:7], nil, gone, Broken, "it is still there"},
+		"a Machine that nobody came to delete":            {stages()[:1], nil, gone, NotProven, "nobody has deleted it"},
 		"a member that is ill in the end": {
 			append(stages(), stage{second, "b c D", "b c d", 2}), nil, whole, Broken, "md is not healthy"},
 		"a guard that is missing in the end": {nil, func(w *world) { w.Facts[len(w.Facts)-1].Guards = nil }, whole, Broken, "the guard of mb is not Ready"},
