@@ -69,14 +69,14 @@
   changes:
   - function: pkg/decide/rollout.revisionNode.lostManifest
     begin: return false
-  breaks: "not so within"
+  breaks: wait until healthyVoters == 3 and all(revisions, .current == 1 and .target == 0)
 - scenario: refused-setting
   rule: R13.6
   about: the first revision is tried, and then the new one is installed
   changes:
   - function: pkg/operator/installer.controller.fillTrial
     begin: revision = "1"
-  breaks: "not so within"
+  breaks: expect condition NodeInstallerDegraded
 - scenario: backups
   rule: R16.1
   about: the container that makes backups sleeps
@@ -86,14 +86,14 @@
       if container["name"] == "etcd-backup" {
         container["command"] = []any{"sleep", "infinity"}
       }
-  breaks: "did not succeed within"
+  breaks: 9980/backup
 - scenario: defragment
   rule: R18.1
   about: no database is worth defragmenting
   changes:
   - function: pkg/decide/facts.IsFragmented
     begin: return false
-  breaks: "did not succeed within"
+  breaks: size * 73e4
 - scenario: hanging-helpers
   rule: R13.4
   about: a node whose guard is not ready gets its revision again
@@ -381,7 +381,7 @@
           }
         }
       }
-  breaks: "not so within"
+  breaks: expect condition EtcdMembersAvailable
 - scenario: dual-stack
   rule: R11
   about: a member's address is one of IPv4, whatever the service network is
@@ -497,7 +497,7 @@
   changes:
   - function: pkg/operator/targetconfig.controller.restoredCluster
     begin: return "", nil
-  breaks: wait until healthyVoters == 3
+  breaks: wait until healthyVoters == 3 and revision > 100
 - scenario: install-single-node
   rule: R8.2
   about: the only voter is never restarted, since no other one is left
@@ -511,7 +511,7 @@
   changes:
   - function: pkg/decide/rollout.Compare
     begin: return ""
-  breaks: "not so within"
+  breaks: expect condition ComparisonControllerDegraded
 - scenario: take-over
   rule: R14.1
   about: a certificate of the former operator is none that this one would accept
@@ -521,7 +521,7 @@
       if len(secret.ManagedFields) == 0 || secret.ManagedFields[0].Manager != Name {
         return nil, errOtherHosts
       }
-  breaks: "did not succeed within"
+  breaks: comm -23 before
 - scenario: defragmented-by-hand
   rule: R18.2
   about: a member that says that it defragments is taken for one that is down

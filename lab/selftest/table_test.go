@@ -32,6 +32,27 @@ func TestEachEntryNamesFunctionsThatExist(t *testing.T) {
 	}
 }
 
+// A lab that is merely slow fails the first wait. That must not count as having noticed.
+func TestNoEntryIsNoticedByALabThatNeverGetsReady(t *testing.T) {
+	for _, e := range entries(t) {
+		source, err := scenario.BuiltinSource(e.Scenario)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := scenario.Parse(e.Scenario, source, 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		// Its first wait is for the installation, which the entry breaks.
+		if e.Scenario == "install-single-node" {
+			continue
+		}
+		if line := s.Steps[0].String() + ": not so within, did not succeed within"; strings.Contains(line, e.Breaks) {
+			t.Errorf("%s without %s: %q does not name the step that must fail", e.Scenario, e.Rule, e.Breaks)
+		}
+	}
+}
+
 func TestEachEntryCompiles(t *testing.T) {
 	root, err := filepath.Abs(repository)
 	if err != nil {
