@@ -2,5 +2,5 @@
 // the other write its database anew.
 //
 //	controller.go  one step a pass
-//	work.go        what this process remembers of it, which is part of each pass: so everything else waits meanwhile
+//	memory.go      what this process remembers of it, which is part of each pass: so everything else waits meanwhile
 package defrag
