@@ -16,18 +16,18 @@ func TestWorkIsReadFromMetrics(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		metrics string
-		want    Work
+		want    Activity
 		fails   bool
 	}{
 		"none since etcd started":           {metrics: other + started(0) + handled("OK", 0)},
 		"all have ended, one with an error": {metrics: handled("OK", 2) + handled("Canceled", 1) + other + started(3)},
-		"one goes on":                       {metrics: started(3) + handled("OK", 2), want: Work{Reading: true}},
-		"a comparison":                      {metrics: strings.ReplaceAll(started(1), "Snapshot", "HashKV"), want: Work{Reading: true}},
-		"a defragmentation":                 {metrics: strings.ReplaceAll(started(1), "Snapshot", "Defragment"), want: Work{Defragmenting: true}},
+		"one goes on":                       {metrics: started(3) + handled("OK", 2), want: Activity{Reading: true}},
+		"a comparison":                      {metrics: strings.ReplaceAll(started(1), "Snapshot", "HashKV"), want: Activity{Reading: true}},
+		"a defragmentation":                 {metrics: strings.ReplaceAll(started(1), "Snapshot", "Defragment"), want: Activity{Defragmenting: true}},
 		"the metrics do not tell":           {metrics: other, fails: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := readWork(strings.NewReader(test.metrics))
+			got, err := readActivity(strings.NewReader(test.metrics))
 			if got != test.want || (err != nil) != test.fails {
 				t.Errorf("got %+v, %v", got, err)
 			}

@@ -233,7 +233,9 @@ func (s *stubs) dial(urls []string, _ func() (*tls.Config, error)) (etcdclient.C
 
 func (c *stub) Broken() bool { return c.stubs.broken }
 
-func (c *stub) Work(context.Context) (etcdclient.Work, error) { return etcdclient.Work{}, nil }
+func (c *stub) Activity(context.Context) (etcdclient.Activity, error) {
+	return etcdclient.Activity{}, nil
+}
 
 func (c *stub) Close() error {
 	c.stubs.mu.Lock()

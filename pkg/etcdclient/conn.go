@@ -37,8 +37,8 @@ type Conn interface {
 	Count(ctx context.Context, revision int64) (int64, error)
 	// Snapshot writes the database of the member, and then its SHA-256.
 	Snapshot(ctx context.Context, to io.Writer) error
-	// Work returns what the member does with its whole database.
-	Work(ctx context.Context) (Work, error)
+	// Activity returns what the member does with its whole database.
+	Activity(ctx context.Context) (Activity, error)
 	// Defragment has the member write its database anew. It answers nothing else meanwhile, and goes on if the caller gives up.
 	Defragment(ctx context.Context) error
 	// AddLearner adds a member that does not vote.

@@ -150,7 +150,7 @@ func (c *Client) probe(ctx context.Context, clusterID uint64, m *Member) Probe {
 		p        = Probe{Member: m.ID}
 		status   Status
 		unknown  error
-		work     Work
+		activity Activity
 		calls    sync.WaitGroup
 	)
 	reading, answered := context.WithCancel(ctx)
@@ -159,7 +159,7 @@ func (c *Client) probe(ctx context.Context, clusterID uint64, m *Member) Probe {
 		select {
 		case <-reading.Done():
 		case <-time.After(ProbeTimeout / 5):
-			work = c.Work(reading, m.ClientURLs...)
+			activity = c.Activity(reading, m.ClientURLs...)
 		}
 	})
 	calls.Go(func() {
@@ -177,7 +177,7 @@ func (c *Client) probe(ctx context.Context, clusterID uint64, m *Member) Probe {
 		})
 	})
 	calls.Wait()
-	p.Defragmenting = p.Err != nil && work.Defragmenting
+	p.Defragmenting = p.Err != nil && activity.Defragmenting
 	if unknown == nil {
 		p.StatusKnown, p.Status = true, status
 	}

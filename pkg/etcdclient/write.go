@@ -76,10 +76,10 @@ func (c *Client) MoveLeader(ctx context.Context, change Change, to facts.MemberI
 // A copy that begins later waits for etcd.
 func (c *Client) Defragment(ctx context.Context, change Change) error {
 	err := c.change(ctx, change, 0, func(short context.Context, conn Conn) error {
-		switch work, err := conn.Work(short); {
+		switch activity, err := conn.Activity(short); {
 		case err != nil:
 			return fmt.Errorf("ask whether its database is being copied: %w", err)
-		case work.Reading:
+		case activity.Reading:
 			return ErrIsCopied
 		}
 		return conn.Defragment(ctx)

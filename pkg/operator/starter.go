@@ -101,16 +101,16 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	}
 	defer record.Close()
 
-	guards, strips, work := guard.NewGuards(settings.OperatorImage), hook.NewStrips(cc.Clock), defrag.NewWork(cc.Clock)
+	guards, strips, defragmentations := guard.NewGuards(settings.OperatorImage), hook.NewStrips(cc.Clock), defrag.NewMemory(cc.Clock)
 	observer := live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine,
 		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: guards.Outdated,
 	})
 	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
-	comparisons := compare.NewWork(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))
+	comparisons := compare.NewMemory(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))
 	loop := pass.NewLoop(pass.LoopConfig{
 		Observer: observer, Clock: cc.Clock, Record: record.writer(), HookBackOff: strips.HookBackOff,
-		Remembered:      []func(*facts.Snapshot){work.AddFacts, comparisons.AddFacts},
+		Remembered:      []func(*facts.Snapshot){defragmentations.AddFacts, comparisons.AddFacts},
 		HasCertificates: func(node facts.NodeName) bool { return installer.HasCertificates(operand.SecretLister(), node) },
 	})
 	shared := &pass.Operator{
@@ -134,7 +134,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		hook.New(shared, c.machine.MachineV1beta1(), strips),
 		guard.New(shared, c.kube, guards),
 		changes.New(shared, etcd, fresh),
-		defrag.New(shared, etcd, c.kube.CoreV1(), fresh, work),
+		defrag.New(shared, etcd, c.kube.CoreV1(), fresh, defragmentations),
 		compare.New(shared, etcd, comparisons),
 		endpoints.New(shared, c.kube.CoreV1()),
 		members.New(shared, c.kube.CoreV1()),

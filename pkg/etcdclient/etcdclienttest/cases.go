@@ -563,8 +563,8 @@ func defragmented(s *suite) {
 	})
 	end()
 	s.eventually("both have ended", func() error {
-		if work, err := careless.Work(s.Context()); err != nil || work != (etcdclient.Work{}) {
-			return fmt.Errorf("%+v, %w", work, err)
+		if activity, err := careless.Activity(s.Context()); err != nil || activity != (etcdclient.Activity{}) {
+			return fmt.Errorf("%+v, %w", activity, err)
 		}
 		return nil
 	})

@@ -331,12 +331,12 @@ func (c *conn) Snapshot(context.Context, io.Writer) error {
 	return status.Error(codes.Unimplemented, "a fake has no database")
 }
 
-func (c *conn) Work(ctx context.Context) (work etcdclient.Work, err error) {
+func (c *conn) Activity(ctx context.Context) (activity etcdclient.Activity, err error) {
 	err = c.reach(ctx, func(n *node) (bool, error) {
-		work = etcdclient.Work{Reading: n.copies > 0, Defragmenting: n.defragmenting}
+		activity = etcdclient.Activity{Reading: n.copies > 0, Defragmenting: n.defragmenting}
 		return true, nil
 	})
-	return work, err
+	return activity, err
 }
 
 // Defragment takes as long as the database is copied: a fake has none to write.

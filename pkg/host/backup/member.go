@@ -80,7 +80,7 @@ func (c Config) ask(ctx context.Context, client *etcdclient.Client) source {
 // askPatiently is ask for a backup that nobody tries again. It waits while the member defragments.
 func (c Config) askPatiently(ctx context.Context, client *etcdclient.Client) source {
 	from := c.ask(ctx, client)
-	if from.silence == nil || !client.Work(ctx, c.Endpoint).Defragmenting {
+	if from.silence == nil || !client.Activity(ctx, c.Endpoint).Defragmenting {
 		return from
 	}
 	fmt.Fprintf(c.Log, "etcd defragments its database; waiting for %s at most\n", patience)

@@ -24,13 +24,13 @@ const (
 
 type controller struct {
 	*pass.Operator
-	etcd *etcdclient.Client
-	work *Work
+	etcd   *etcdclient.Client
+	memory *Memory
 }
 
-// New returns the controller. work is what the loop adds to each pass.
-func New(o *pass.Operator, etcd *etcdclient.Client, work *Work) pass.Controller {
-	c := &controller{o, etcd, work}
+// New returns the controller. memory is what the loop adds to each pass.
+func New(o *pass.Operator, etcd *etcdclient.Client, memory *Memory) pass.Controller {
+	c := &controller{o, etcd, memory}
 	return pass.Controller{Name: Name, Act: c.act}
 }
 
@@ -38,11 +38,11 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	if r.Unread = !p.Snapshot.MemberList.Holds(); r.Unread {
 		return r
 	}
-	if c.work.begin(p) {
+	if c.memory.begin(p) {
 		// It may take minutes, and conditions are written meanwhile.
 		go c.compare(ctx, p)
 	}
-	findings, next := c.work.findings(p.Rollout.Finding)
+	findings, next := c.memory.findings(p.Rollout.Finding)
 	r.Findings, r.Next = pass.Say(findings...), next
 	if p.Rollout.Stable.Fails() || p.Upgrading() {
 		r.Progress = r.Findings
@@ -76,5 +76,5 @@ func (c *controller) compare(ctx context.Context, p *pass.Pass) {
 	}
 	deviation := rollout.Compare(copies)
 	klog.FromContext(ctx).Info("Compared the voters", "voters", len(voters), "took", c.Clock.Since(began), "deviation", deviation, "error", err)
-	c.work.end(&p.Snapshot, deviation, err)
+	c.memory.end(&p.Snapshot, deviation, err)
 }

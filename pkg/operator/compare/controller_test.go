@@ -38,7 +38,7 @@ type scene struct {
 	etcd     *etcdclienttest.Cluster
 	client   *etcdclient.Client
 	pods     cache.Indexer
-	work     *Work
+	memory   *Memory
 	source   passtest.Source
 	resource *passtest.EtcdResource
 	act      factory.SyncFunc
@@ -79,9 +79,9 @@ func run(t *testing.T, name string, test func(*scene)) {
 				return conn{c, s}, err
 			}})
 			t.Cleanup(s.client.Close)
-			s.work = NewWork(clock.RealClock{}, passtest.Cache(podOf(newRevision, "etcd:2")), corelisters.NewPodLister(s.pods).Pods("openshift-etcd"))
+			s.memory = NewMemory(clock.RealClock{}, passtest.Cache(podOf(newRevision, "etcd:2")), corelisters.NewPodLister(s.pods).Pods("openshift-etcd"))
 			o := &pass.Operator{Source: &s.source, Client: s.resource, Etcd: s.client, Clock: clock.RealClock{}}
-			s.act = pass.Sync(o, New(o, s.client, s.work))
+			s.act = pass.Sync(o, New(o, s.client, s.memory))
 			test(s)
 		})
 	})
@@ -117,7 +117,7 @@ func (s *scene) pass() reason.Reason {
 		}
 	}
 	seen.Leader = list.Members[0].ID
-	s.work.AddFacts(&seen)
+	s.memory.AddFacts(&seen)
 	d := decide.About(seen)
 	p := pass.Pass{Decisions: d, Etcd: etcd}
 	p.Objects.Etcd = observe.Found(&operatorv1.Etcd{})
@@ -227,13 +227,13 @@ func TestVotersAreComparedBeforeAndAfterEachThatGetsAnotherEtcd(t *testing.T) {
 		s.expect(reason.WaitingForComparison, reason.VotersDiffer)
 	})
 	run(t, "a lost manifest comes back whatever the voters hold", func(s *scene) {
-		s.work.configMaps = passtest.Cache(podOf(oldRevision, "etcd:2"), podOf(newRevision, "etcd:2"))
+		s.memory.configMaps = passtest.Cache(podOf(oldRevision, "etcd:2"), podOf(newRevision, "etcd:2"))
 		s.etcd.Damage(s.T, s.member(1))
 		s.runs, s.lost = [3]int{oldRevision, newRevision, newRevision}, 0
 		s.expect(reason.InstallingRevision)
 	})
 	run(t, "nothing is compared for a revision with the same etcd", func(s *scene) {
-		s.work.configMaps = passtest.Cache(podOf(newRevision, "etcd:1"))
+		s.memory.configMaps = passtest.Cache(podOf(newRevision, "etcd:1"))
 		s.expect(reason.InstallingRevision)
 		if s.hashes != 0 {
 			s.Errorf("databases were read %d times", s.hashes)
@@ -267,7 +267,7 @@ func TestVotersAreComparedOnceADay(t *testing.T) {
 	run(t, "a difference outlasts a restart of the operator, and a lost pod", func(s *scene) {
 		s.etcd.Damage(s.T, s.member(1))
 		after(s, 2*time.Hour, 3)
-		s.work.deviation, s.work.comparedState, s.work.at = "", "", time.Time{}
+		s.memory.deviation, s.memory.comparedState, s.memory.at = "", "", time.Time{}
 		after(s, 0, 3)
 		s.away, s.lost = 0, 0
 		after(s, 0, 0)

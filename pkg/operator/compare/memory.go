@@ -26,8 +26,8 @@ const (
 	routineEvery = 24 * time.Hour
 )
 
-// Work is what this process knows of comparisons, and which image of etcd runs where. Several goroutines may use it.
-type Work struct {
+// Memory is what this process knows of comparisons, and which image of etcd runs where. Several goroutines may use it.
+type Memory struct {
 	clock clock.PassiveClock
 	// configMaps and pods are cached ones of openshift-etcd.
 	configMaps corelisters.ConfigMapNamespaceLister
@@ -49,37 +49,37 @@ type Work struct {
 	routineAt time.Time
 }
 
-// NewWork returns what a process knows that has just started.
-func NewWork(c clock.PassiveClock, configMaps corelisters.ConfigMapNamespaceLister, pods corelisters.PodNamespaceLister) *Work {
-	return &Work{clock: c, configMaps: configMaps, pods: pods, routineAt: c.Now().Add(lasts)}
+// NewMemory returns what a process knows that has just started.
+func NewMemory(c clock.PassiveClock, configMaps corelisters.ConfigMapNamespaceLister, pods corelisters.PodNamespaceLister) *Memory {
+	return &Memory{clock: c, configMaps: configMaps, pods: pods, routineAt: c.Now().Add(lasts)}
 }
 
 // AddFacts adds to a Snapshot what is known.
-func (w *Work) AddFacts(s *facts.Snapshot) {
-	latest := w.imageIn(s.LatestRevision)
+func (m *Memory) AddFacts(s *facts.Snapshot) {
+	latest := m.imageIn(s.LatestRevision)
 	for i := range s.NodeStatuses {
 		n := &s.NodeStatuses[i]
 		// A lost manifest leaves no pod.
-		runs := w.imageIn(n.Current)
-		if pod, err := w.pods.Get("etcd-" + string(n.Node)); err == nil {
+		runs := m.imageIn(n.Current)
+		if pod, err := m.pods.Get("etcd-" + string(n.Node)); err == nil {
 			runs = imageOf(pod)
 		}
 		if latest != "" && runs != "" {
 			n.SameEtcd = facts.Known(runs == latest)
 		}
 	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	// Voters that differ do so until another comparison says that they do not.
-	if w.deviation != "" || w.stillCounts(s) {
-		s.VotersAgree, s.Deviation = facts.Known(w.deviation == ""), w.deviation
+	if m.deviation != "" || m.stillCounts(s) {
+		s.VotersAgree, s.Deviation = facts.Known(m.deviation == ""), m.deviation
 	}
 }
 
 // stillCounts: since the last comparison nobody got another revision, and no voter came back that was away then.
-func (w *Work) stillCounts(s *facts.Snapshot) bool {
-	return w.comparedState == runningIn(s) && w.clock.Since(w.at) < lasts &&
-		!slices.ContainsFunc(healthyVoters(s), func(id facts.MemberID) bool { return !slices.Contains(w.compared, id) })
+func (m *Memory) stillCounts(s *facts.Snapshot) bool {
+	return m.comparedState == runningIn(s) && m.clock.Since(m.at) < lasts &&
+		!slices.ContainsFunc(healthyVoters(s), func(id facts.MemberID) bool { return !slices.Contains(m.compared, id) })
 }
 
 func healthyVoters(s *facts.Snapshot) (ids []facts.MemberID) {
@@ -92,8 +92,8 @@ func healthyVoters(s *facts.Snapshot) (ids []facts.MemberID) {
 }
 
 // imageIn is that of etcd in a revision; empty if it is not known.
-func (w *Work) imageIn(revision int) string {
-	source, err := w.configMaps.Get(fmt.Sprintf("etcd-pod-%d", revision))
+func (m *Memory) imageIn(revision int) string {
+	source, err := m.configMaps.Get(fmt.Sprintf("etcd-pod-%d", revision))
 	if err != nil {
 		return ""
 	}
@@ -124,24 +124,24 @@ func runningIn(s *facts.Snapshot) string {
 
 // begin reports whether the voters are to be compared now: a rollout waits for it, a rollout has just ended, or a day has
 // passed (rule R19). An operator that was restarted learns the second from the old version of the ClusterOperator.
-func (w *Work) begin(p *pass.Pass) bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
+func (m *Memory) begin(p *pass.Pass) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	s := &p.Snapshot
 	waits := p.Rollout.Reason == reason.WaitingForComparison || p.Rollout.Reason == reason.VotersDiffer
-	w.due = w.due || w.at.IsZero() && !w.busy && differedBefore(p)
+	m.due = m.due || m.at.IsZero() && !m.busy && differedBefore(p)
 	upToDate := rollout.VotersUpToDate(facts.NewView(s))
-	needed := waits || upToDate && (w.due || w.deviation != "" || p.Upgrading())
+	needed := waits || upToDate && (m.due || m.deviation != "" || p.Upgrading())
 	idle := upToDate && len(healthyVoters(s)) > 1 && p.Membership.Busy().Reason == "" && p.Defrag.Hold == ""
-	if (needed || !idle) && !w.busy && w.failure.Reason == reason.DailyComparisonFailed {
+	if (needed || !idle) && !m.busy && m.failure.Reason == reason.DailyComparisonFailed {
 		// Nobody tries that one again now.
-		w.failure = reason.Finding{}
+		m.failure = reason.Finding{}
 	}
-	wanted := (needed || idle && w.clock.Now().After(w.routineAt)) && !w.stillCounts(s)
-	if w.busy || !wanted || s.Defragmenting != 0 || p.Defrag.Reason == reason.Defragmenting || w.clock.Now().Before(w.retryAt) {
+	wanted := (needed || idle && m.clock.Now().After(m.routineAt)) && !m.stillCounts(s)
+	if m.busy || !wanted || s.Defragmenting != 0 || p.Defrag.Reason == reason.Defragmenting || m.clock.Now().Before(m.retryAt) {
 		return false
 	}
-	w.busy, w.due, w.routine = true, waits, !needed
+	m.busy, m.due, m.routine = true, waits, !needed
 	return true
 }
 
@@ -154,39 +154,39 @@ func differedBefore(p *pass.Pass) bool {
 }
 
 // end takes what came of a comparison.
-func (w *Work) end(s *facts.Snapshot, deviation string, err error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.busy, w.failure = false, reason.Finding{}
-	switch now := w.clock.Now(); {
+func (m *Memory) end(s *facts.Snapshot, deviation string, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.busy, m.failure = false, reason.Finding{}
+	switch now := m.clock.Now(); {
 	case err == nil:
-		w.comparedState, w.compared, w.at, w.deviation = runningIn(s), healthyVoters(s), now, deviation
-		w.routineAt = now.Add(routineEvery)
-	case w.routine:
+		m.comparedState, m.compared, m.at, m.deviation = runningIn(s), healthyVoters(s), now, deviation
+		m.routineAt = now.Add(routineEvery)
+	case m.routine:
 		// Each attempt holds up the clients of every member for a moment.
-		w.routineAt = now.Add(lasts)
-		w.failure = reason.Finding{Reason: reason.DailyComparisonFailed, Other: err.Error()}
+		m.routineAt = now.Add(lasts)
+		m.failure = reason.Finding{Reason: reason.DailyComparisonFailed, Other: err.Error()}
 	default:
-		w.due, w.retryAt = true, now.Add(pause)
-		w.failure = reason.Finding{Reason: reason.ComparisonFailed, Other: err.Error()}
+		m.due, m.retryAt = true, now.Add(pause)
+		m.failure = reason.Finding{Reason: reason.ComparisonFailed, Other: err.Error()}
 	}
 }
 
 // findings is what people should know, and when the next pass must begin at the latest.
-func (w *Work) findings(step reason.Finding) (all []reason.Finding, next time.Time) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
+func (m *Memory) findings(step reason.Finding) (all []reason.Finding, next time.Time) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	// A comparison that fails does not take back a difference.
-	if w.deviation != "" {
-		all = append(all, reason.Finding{Reason: reason.VotersDiffer, Subject: w.deviation})
+	if m.deviation != "" {
+		all = append(all, reason.Finding{Reason: reason.VotersDiffer, Subject: m.deviation})
 	}
-	if w.failure.Reason != "" {
-		all = append(all, w.failure)
+	if m.failure.Reason != "" {
+		all = append(all, m.failure)
 	} else if step.Reason == reason.WaitingForComparison {
 		all = append(all, step)
 	}
-	if w.clock.Now().Before(w.retryAt) {
-		next = w.retryAt
+	if m.clock.Now().Before(m.retryAt) {
+		next = m.retryAt
 	}
 	return all, next
 }

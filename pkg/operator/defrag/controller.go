@@ -47,15 +47,15 @@ type controller struct {
 	etcd       *etcdclient.Client
 	configMaps corev1client.ConfigMapInterface
 	// lease returns nil when this process holds the leader lease, as a live read says.
-	lease func(context.Context) error
-	work  *Work
+	lease  func(context.Context) error
+	memory *Memory
 	// asked is when the switch was last read.
 	asked time.Time
 }
 
-// New returns the controller. work is what the loop adds to each pass.
-func New(o *pass.Operator, etcd *etcdclient.Client, configMaps corev1client.ConfigMapsGetter, lease func(context.Context) error, work *Work) pass.Controller {
-	c := &controller{Operator: o, etcd: etcd, configMaps: configMaps.ConfigMaps(switchNamespace), lease: lease, work: work}
+// New returns the controller. memory is what the loop adds to each pass.
+func New(o *pass.Operator, etcd *etcdclient.Client, configMaps corev1client.ConfigMapsGetter, lease func(context.Context) error, memory *Memory) pass.Controller {
+	c := &controller{Operator: o, etcd: etcd, configMaps: configMaps.ConfigMaps(switchNamespace), lease: lease, memory: memory}
 	return pass.Controller{Name: Name, Act: c.act, Conditions: conditions}
 }
 
@@ -77,13 +77,13 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	step := p.Defrag.Step
 	if step != defrag.NoStep || p.Defrag.Reason == reason.DefragmentationOff || c.Clock.Since(c.asked) > askEvery {
 		c.asked = c.Clock.Now()
-		r.Again = c.work.allow(c.mayDefragment(ctx))
+		r.Again = c.memory.allow(c.mayDefragment(ctx))
 	}
 	if !r.Again && (step == defrag.MoveLeader || step == defrag.Defragment) {
 		r.Fail(c.carryOut(ctx, p))
 	}
 	r.Findings = pass.Say(p.Defrag.Finding)
-	if problem := c.work.stoppedBy(); problem.Reason != "" {
+	if problem := c.memory.stoppedBy(); problem.Reason != "" {
 		r.Findings = pass.Say(problem)
 	}
 	if !slices.Contains([]reason.Reason{reason.NothingToDefragment, reason.DefragmentationOff, reason.DefragmentedAtStart}, reason.Reason(r.Findings[0].Reason)) {
@@ -110,22 +110,22 @@ func (c *controller) mayDefragment(ctx context.Context) facts.Fact {
 // rests on, and so does this: of two that begin at the same time, one at least sees the other (rule R18.2).
 func (c *controller) carryOut(ctx context.Context, p *pass.Pass) error {
 	d := &p.Defrag
-	if !c.work.begin(d.Member, p.Snapshot.ObservedAt) {
+	if !c.memory.begin(d.Member, p.Snapshot.ObservedAt) {
 		return pass.Outdated("another member is defragmented")
 	}
-	if c.anyIsBeingRead(ctx, p) && c.work.countWait() {
+	if c.anyIsBeingRead(ctx, p) && c.memory.countWait() {
 		c.waitForBackup(d.Subject)
 		c.Source.AskForPass()
 		return nil
 	}
 	if err := c.confirm(ctx, p); err != nil {
-		c.work.leave()
+		c.memory.leave()
 		return err
 	}
 	change := etcdclient.Change{Endpoints: p.Endpoints, Judged: etcdclient.JudgedFrom(&p.Snapshot), Through: d.Member}
 	if d.Step == defrag.MoveLeader {
 		defer c.Source.AskForPass()
-		defer c.work.leave()
+		defer c.memory.leave()
 		return c.etcd.MoveLeader(ctx, change, d.MoveLeaderTo)
 	}
 	// It may take minutes, and conditions are written meanwhile.
@@ -135,11 +135,11 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass) error {
 
 // anyIsBeingRead reports whether a backup or a comparison keeps a disk busy. While one voter is away, each write waits for the others.
 func (c *controller) anyIsBeingRead(ctx context.Context, p *pass.Pass) bool {
-	return slices.ContainsFunc(p.Etcd.Members, func(m observe.Member) bool { return c.etcd.Work(ctx, m.ClientURLs...).Reading })
+	return slices.ContainsFunc(p.Etcd.Members, func(m observe.Member) bool { return c.etcd.Activity(ctx, m.ClientURLs...).Reading })
 }
 
 func (c *controller) waitForBackup(member string) {
-	c.work.stop(reason.Finding{Reason: reason.DefragmentationWaitsForBackup, Subject: member}, shortPause)
+	c.memory.stop(reason.Finding{Reason: reason.DefragmentationWaitsForBackup, Subject: member}, shortPause)
 }
 
 func (c *controller) defragment(ctx context.Context, change etcdclient.Change, m *facts.HostedMember) {
@@ -151,15 +151,15 @@ func (c *controller) defragment(ctx context.Context, change etcdclient.Change, m
 	err := c.etcd.Defragment(ctx, change)
 	switch {
 	case err == nil:
-		c.work.end()
+		c.memory.end()
 		c.Recorder.Event(eventSuccess, fmt.Sprintf("%s was defragmented in %s", m.Label(), c.Clock.Since(began).Round(time.Millisecond)))
-	case errors.Is(err, etcdclient.ErrIsCopied) && c.work.countWait():
+	case errors.Is(err, etcdclient.ErrIsCopied) && c.memory.countWait():
 		c.waitForBackup(m.Label())
 	case errors.Is(err, etcdclient.ErrSetChanged):
-		c.work.leave()
+		c.memory.leave()
 	default:
 		failure := reason.Finding{Reason: reason.DefragmentationFailed, Subject: m.Label(), Other: err.Error()}
-		c.work.stop(failure, pause)
+		c.memory.stop(failure, pause)
 		c.Recorder.Warning(eventFailed, failure.Message())
 	}
 }

@@ -34,7 +34,7 @@ type scene struct {
 	etcd     *etcdclienttest.Cluster
 	client   *etcdclient.Client
 	kube     *fake.Clientset
-	work     *Work
+	memory   *Memory
 	source   passtest.Source
 	resource *passtest.EtcdResource
 	recorder events.InMemoryRecorder
@@ -64,9 +64,9 @@ func (c conn) Defragment(ctx context.Context) error {
 	return errors.Join(err, c.Conn.Defragment(ctx))
 }
 
-func (c conn) Work(ctx context.Context) (etcdclient.Work, error) {
-	work, err := c.Conn.Work(ctx)
-	return work, errors.Join(err, c.scene.metrics)
+func (c conn) Activity(ctx context.Context) (etcdclient.Activity, error) {
+	activity, err := c.Conn.Activity(ctx)
+	return activity, errors.Join(err, c.scene.metrics)
 }
 
 func (s *scene) switchOff() {
@@ -80,7 +80,7 @@ func run(t *testing.T, name string, test func(*scene)) {
 	t.Run(name, func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			s := &scene{
-				T: t, etcd: etcdclienttest.New(t, etcdclienttest.Options{}), kube: fake.NewClientset(), work: NewWork(clock.RealClock{}),
+				T: t, etcd: etcdclienttest.New(t, etcdclienttest.Options{}), kube: fake.NewClientset(), memory: NewMemory(clock.RealClock{}),
 				resource: passtest.NewEtcdResource(operatorv1.Managed), recorder: events.NewInMemoryRecorder("test", clock.RealClock{}),
 			}
 			s.client = etcdclient.New(etcdclient.Config{TLS: s.etcd.TLS(), Dial: func(urls []string, credentials func() (*tls.Config, error)) (etcdclient.Conn, error) {
@@ -97,12 +97,12 @@ func run(t *testing.T, name string, test func(*scene)) {
 				if s.live != nil {
 					s.live(&now.Snapshot)
 				}
-				s.work.AddFacts(&now.Snapshot)
+				s.memory.AddFacts(&now.Snapshot)
 				now.Decisions = decide.About(now.Snapshot)
 				return &now
 			}
 			o := &pass.Operator{Source: &s.source, Client: s.resource, Etcd: s.client, Recorder: s.recorder, Clock: clock.RealClock{}}
-			s.act = pass.Sync(o, New(o, s.client, s.kube.CoreV1(), func(context.Context) error { return s.lease }, s.work))
+			s.act = pass.Sync(o, New(o, s.client, s.kube.CoreV1(), func(context.Context) error { return s.lease }, s.memory))
 			s.etcd.Delete(t, 200<<20)
 			test(s)
 		})
@@ -133,7 +133,7 @@ func (s *scene) pass() {
 		seen.Machines[i].NodeRef = facts.NodeName(m.Name)
 		of.Fragmented = facts.Known(facts.IsFragmented(of.DatabaseBytes, probes[i].Status.DatabaseUsed))
 	}
-	s.work.AddFacts(&seen)
+	s.memory.AddFacts(&seen)
 	s.source.Publish(pass.Pass{Decisions: decide.About(seen), Etcd: etcd, Endpoints: s.etcd.Endpoints()})
 	if err := s.act(s.Context(), s.context); err != nil {
 		s.Error(err)
@@ -185,7 +185,7 @@ func TestDefragmentation(t *testing.T) {
 		s.condition("Progressing", operatorv1.ConditionTrue, reason.Defragmenting)
 		s.pass()
 		during := factstest.New(factstest.Facts(func(f *facts.Snapshot) { f.ObservedAt = time.Now() }))
-		s.work.AddFacts(&during)
+		s.memory.AddFacts(&during)
 		if len(s.sent) != 1 || during.Defragmenting != s.sent[0] {
 			s.Errorf("defragmented %v, and others know of %s", s.sent, during.Defragmenting)
 		}
@@ -193,11 +193,11 @@ func TestDefragmentation(t *testing.T) {
 		if during.Defragmenting = 0; len(s.sent) != 1 {
 			s.Fatalf("defragmented %v", s.sent)
 		}
-		if s.work.AddFacts(&during); during.Defragmenting != s.sent[0] || s.work.begin(1, during.ObservedAt) {
+		if s.memory.AddFacts(&during); during.Defragmenting != s.sent[0] || s.memory.begin(1, during.ObservedAt) {
 			s.Error("a pass that saw the member before it was away takes it for present")
 		}
 		during.ObservedAt, during.Defragmenting = time.Now(), 0
-		if s.work.AddFacts(&during); during.Defragmenting != 0 {
+		if s.memory.AddFacts(&during); during.Defragmenting != 0 {
 			s.Error("it is never over")
 		}
 	})
@@ -237,7 +237,7 @@ func TestDefragmentation(t *testing.T) {
 			seen := factstest.New()
 			seen.Members = seen.Members[:1]
 			seen.Members[0].ID, seen.Members[0].Health, seen.Defragmenting = 1, look.health, look.says
-			if s.work.AddFacts(&seen); seen.Defragmenting != look.want {
+			if s.memory.AddFacts(&seen); seen.Defragmenting != look.want {
 				s.Errorf("%s: got %s", look.name, seen.Defragmenting)
 			}
 		}
@@ -307,7 +307,7 @@ func TestDefragmentation(t *testing.T) {
 				s.Errorf("defragmented %v", s.sent)
 			}
 			var f facts.Snapshot
-			if s.work.AddFacts(&f); f.Defragmenting != 0 {
+			if s.memory.AddFacts(&f); f.Defragmenting != 0 {
 				s.Error("the member is not given back")
 			}
 			if name == "people have switched it off" {

@@ -23,9 +23,9 @@ const (
 	reportLasts = 2 * time.Minute
 )
 
-// Work is what this process remembers of its defragmentations. If it ends during one, its successor learns of it from the
+// Memory is what this process remembers of its defragmentations. If it ends during one, its successor learns of it from the
 // member. Several goroutines may use it.
-type Work struct {
+type Memory struct {
 	clock clock.PassiveClock
 
 	mu sync.Mutex
@@ -44,94 +44,94 @@ type Work struct {
 	reportedAt time.Time
 }
 
-// NewWork returns what a process knows that has just started.
-func NewWork(c clock.PassiveClock) *Work {
-	return &Work{clock: c, rests: map[facts.MemberID]time.Time{}}
+// NewMemory returns what a process knows that has just started.
+func NewMemory(c clock.PassiveClock) *Memory {
+	return &Memory{clock: c, rests: map[facts.MemberID]time.Time{}}
 }
 
 // AddFacts adds to a Snapshot what is remembered.
-func (w *Work) AddFacts(s *facts.Snapshot) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	s.MayDefragment = w.allowed
+func (m *Memory) AddFacts(s *facts.Snapshot) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	s.MayDefragment = m.allowed
 	if s.Defragmenting != 0 {
-		w.reported, w.reportedAt = s.Defragmenting, w.clock.Now()
-	} else if w.clock.Since(w.reportedAt) > reportLasts || slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.ID == w.reported && m.IsHealthy() }) {
-		w.reported = 0
+		m.reported, m.reportedAt = s.Defragmenting, m.clock.Now()
+	} else if m.clock.Since(m.reportedAt) > reportLasts || slices.ContainsFunc(s.Members, func(member facts.Member) bool { return member.ID == m.reported && member.IsHealthy() }) {
+		m.reported = 0
 	}
-	s.Defragmenting = w.reported
-	if w.member != 0 && w.concerns(s.ObservedAt) {
-		s.Defragmenting = w.member
+	s.Defragmenting = m.reported
+	if m.member != 0 && m.concerns(s.ObservedAt) {
+		s.Defragmenting = m.member
 	}
 	for i := range s.Members {
-		m := &s.Members[i]
-		m.DefragmentedLately = w.clock.Now().Before(w.stopped) || w.clock.Now().Before(w.rests[m.ID])
+		member := &s.Members[i]
+		member.DefragmentedLately = m.clock.Now().Before(m.stopped) || m.clock.Now().Before(m.rests[member.ID])
 	}
 }
 
 // concerns reports whether a pass that began at a time may have seen the member from before it was away.
-func (w *Work) concerns(began time.Time) bool { return w.ended.IsZero() || began.Before(w.ended) }
+func (m *Memory) concerns(began time.Time) bool { return m.ended.IsZero() || began.Before(m.ended) }
 
 // begin takes a member for a pass that began at a time, unless another one is taken.
-func (w *Work) begin(m facts.MemberID, began time.Time) bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.member != 0 && w.concerns(began) {
+func (m *Memory) begin(member facts.MemberID, began time.Time) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.member != 0 && m.concerns(began) {
 		return false
 	}
-	w.member, w.ended = m, time.Time{}
+	m.member, m.ended = member, time.Time{}
 	return true
 }
 
 // leave gives back a member to which nothing was sent.
-func (w *Work) leave() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.member = 0
+func (m *Memory) leave() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.member = 0
 }
 
 // end gives back a member that was defragmented.
-func (w *Work) end() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.ended = w.clock.Now()
-	w.rests[w.member], w.waits = w.ended.Add(pause), 0
+func (m *Memory) end() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.ended = m.clock.Now()
+	m.rests[m.member], m.waits = m.ended.Add(pause), 0
 }
 
 // countWait counts a wait for a backup, and reports whether it is still worth while.
-func (w *Work) countWait() bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.waits++
-	return w.waits <= mostWaits
+func (m *Memory) countWait() bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.waits++
+	return m.waits <= mostWaits
 }
 
 // stop gives back a member, and leaves all alone for some time.
-func (w *Work) stop(problem reason.Finding, lasts time.Duration) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.ended = w.clock.Now()
-	w.problem, w.stopped = problem, w.ended.Add(lasts)
+func (m *Memory) stop(problem reason.Finding, lasts time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.ended = m.clock.Now()
+	m.problem, m.stopped = problem, m.ended.Add(lasts)
 	if problem.Reason != reason.DefragmentationWaitsForBackup {
-		w.waits = 0
+		m.waits = 0
 	}
 }
 
 // stoppedBy returns because of what all members are left alone; the zero Finding if they are not.
-func (w *Work) stoppedBy() reason.Finding {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if !w.clock.Now().Before(w.stopped) {
+func (m *Memory) stoppedBy() reason.Finding {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.clock.Now().Before(m.stopped) {
 		return reason.Finding{}
 	}
-	return w.problem
+	return m.problem
 }
 
 // allow notes whether people let the operator defragment, and reports whether that is news.
-func (w *Work) allow(allowed facts.Fact) bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	news := w.allowed != allowed
-	w.allowed = allowed
+func (m *Memory) allow(allowed facts.Fact) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	news := m.allowed != allowed
+	m.allowed = allowed
 	return news
 }

@@ -240,7 +240,7 @@ func TestBackupsWaitForADefragmentation(t *testing.T) {
 			_, err := pb.NewMaintenanceClient(conn).Defragment(ctx, &pb.DefragmentRequest{})
 			return err
 		})
-		if client.Work(t.Context(), h.url(clientPort)).Defragmenting {
+		if client.Activity(t.Context(), h.url(clientPort)).Defragmenting {
 			return nil
 		}
 		return errors.Join(errors.New("not yet"), err)
