@@ -48,7 +48,7 @@
   changes: &all-at-once
   - function: pkg/decide/rollout.revisionNode.allowed
     begin: return MayStart
-  - function: pkg/decide/rollout.draft.other
+  - function: pkg/decide/rollout.draft.otherVoterNode
     begin: return ""
   breaks: a restart for a new revision leaves a quorum [I11 R8.2]
 - scenario: redeployment-during-replacement

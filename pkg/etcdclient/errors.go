@@ -53,8 +53,8 @@ var (
 	ErrNotLeader = errors.New("the member is not the leader")
 	// ErrBadTransferee: leadership cannot go to that member; it is a learner or no member.
 	ErrBadTransferee = errors.New("leadership cannot move to this member")
-	// ErrIsCopied: somebody copies or hashes the database of the member that was to be defragmented; nothing was sent.
-	ErrIsCopied = errors.New("a backup or a comparison reads the database; end it if it hangs")
+	// ErrDatabaseBeingRead: somebody copies or hashes the database of the member that was to be defragmented; nothing was sent.
+	ErrDatabaseBeingRead = errors.New("a backup or a comparison reads the database; end it if it hangs")
 	// ErrRefused: etcd refused the change with a definite answer that none of the others names.
 	ErrRefused = errors.New("etcd refused the change")
 	// ErrOutcomeUnknown: the change was sent and there is no definite answer. It may have been made, or may still be
@@ -182,5 +182,5 @@ func isOurs(err error) bool {
 // it was not the caller who gave up.
 func isSilence(err error) bool {
 	var answer rpctypes.EtcdError
-	return !errors.As(err, &answer) && !errors.Is(err, context.Canceled) && !errors.Is(err, ErrSetChanged) && !errors.Is(err, ErrIsCopied)
+	return !errors.As(err, &answer) && !errors.Is(err, context.Canceled) && !errors.Is(err, ErrSetChanged) && !errors.Is(err, ErrDatabaseBeingRead)
 }

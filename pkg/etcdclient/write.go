@@ -72,7 +72,7 @@ func (c *Client) MoveLeader(ctx context.Context, change Change, to facts.MemberI
 }
 
 // Defragment has change.Through write its database anew, which takes as long as ctx allows: the member answers nothing meanwhile.
-// Errors, besides those of all changes: ErrIsCopied. etcd would wait for the end of the copy then, and answer nothing until that.
+// Errors, besides those of all changes: ErrDatabaseBeingRead. etcd would wait for the end of the copy then, and answer nothing until that.
 // A copy that begins later waits for etcd.
 func (c *Client) Defragment(ctx context.Context, change Change) error {
 	err := c.change(ctx, change, 0, func(short context.Context, conn Conn) error {
@@ -80,7 +80,7 @@ func (c *Client) Defragment(ctx context.Context, change Change) error {
 		case err != nil:
 			return fmt.Errorf("ask whether its database is being copied: %w", err)
 		case activity.Reading:
-			return ErrIsCopied
+			return ErrDatabaseBeingRead
 		}
 		return conn.Defragment(ctx)
 	})
@@ -131,7 +131,7 @@ func (c *Client) change(ctx context.Context, change Change, subject facts.Member
 	switch {
 	case err == nil:
 		return nil
-	case errors.Is(err, ErrSetChanged), errors.Is(err, ErrIsCopied):
+	case errors.Is(err, ErrSetChanged), errors.Is(err, ErrDatabaseBeingRead):
 		return err
 	case sent:
 		return explainWrite(err)

@@ -27,14 +27,14 @@ func (p *draft) judgeBudget(d *Decision) {
 	}
 	if !certain && p.Budget.Present.Holds() && wanted < p.Budget.MinAvailable {
 		d.Budget, d.MinAvailable, d.Finding = KeepBudget, p.Budget.MinAvailable, doubt
-		d.Holds = append([]reason.Finding{doubt}, p.holds(p.Budget.MinAvailable)...)
+		d.Holds = append([]reason.Finding{doubt}, p.whyDrainsWait(p.Budget.MinAvailable)...)
 		return
 	}
 	d.Budget, d.MinAvailable = SetBudget, wanted
 	if p.Budget.Present.Holds() && p.Budget.MinAvailable == wanted {
 		d.Budget = KeepBudget
 	}
-	d.Holds = p.holds(wanted)
+	d.Holds = p.whyDrainsWait(wanted)
 	switch {
 	case !certain:
 		d.Finding = doubt
@@ -174,8 +174,8 @@ func (p *draft) readyGuards() int {
 	return count
 }
 
-// holds says in words what drains wait for, each thing named; empty when one may pass (rule R7.7, L4).
-func (p *draft) holds(minAvailable int) []reason.Finding {
+// whyDrainsWait says in words what drains wait for, each thing named; empty when one may pass (rule R7.7, L4).
+func (p *draft) whyDrainsWait(minAvailable int) []reason.Finding {
 	if p.readyGuards() > minAvailable {
 		return nil
 	}

@@ -226,13 +226,13 @@ func (p *draft) judgeInstall(n *revisionNode) NodePermission {
 	case !n.hostsVoter.Holds():
 		return no(reason.HostedVoterUnknown, "")
 	}
-	if busy := p.other(n.Node, (*revisionNode).installs); busy != "" {
+	if busy := p.otherVoterNode(n.Node, (*revisionNode).installs); busy != "" {
 		return no(reason.WaitingForOtherInstall, string(busy))
 	}
 	if n.isDown() {
 		return yes(reason.VoterIsDownAnyway)
 	}
-	if busy := p.other(n.Node, (*revisionNode).restarts); busy != "" {
+	if busy := p.otherVoterNode(n.Node, (*revisionNode).restarts); busy != "" {
 		return no(reason.WaitingForOtherInstall, string(busy))
 	}
 	if p.needsAll() {
@@ -272,9 +272,9 @@ func (n *revisionNode) isDown() bool {
 	return n.voter.Health == facts.Unhealthy && n.voter.DownBesidesProbe(n.node)
 }
 
-// other returns the first other node that hosts a voter, or may host one, and of which something is so. Nobody waits for a
-// node that is lost: its voter counts as down.
-func (p *draft) other(name facts.NodeName, is func(*revisionNode) bool) facts.NodeName {
+// otherVoterNode returns the first other node that hosts a voter, or may host one, and of which something is so. Nobody waits
+// for a node that is lost: its voter counts as down.
+func (p *draft) otherVoterNode(name facts.NodeName, is func(*revisionNode) bool) facts.NodeName {
 	for i := range p.nodes {
 		n := &p.nodes[i]
 		if n.Node != name && !n.hostsVoter.Fails() && !n.node.Lost() && is(n) {
@@ -323,7 +323,7 @@ func freeToGo(machine *facts.Machine) bool {
 func (p *draft) plan(d *Decision, next *revisionNode) {
 	// Once no install is in flight, a voter that does not answer yet, or whose guard is not Ready, already uses up what the budget
 	// allows (rule R7.2).
-	d.Hold = p.other("", (*revisionNode).installs)
+	d.Hold = p.otherVoterNode("", (*revisionNode).installs)
 	if next == nil {
 		d.Finding = p.whyNone(d)
 		return

@@ -542,7 +542,7 @@ func defragmented(s *suite) {
 	defragment := func() error { return s.client.Defragment(s.Context(), s.through(list, subject)) }
 	end := s.Copy(s.T, subject)
 	s.takeSent()
-	s.want(etcdclient.ErrIsCopied, defragment)
+	s.want(etcdclient.ErrDatabaseBeingRead, defragment)
 	s.wantNothingSent()
 	// Another client defragments without checking first, and then gives up.
 	careless, err := s.Dial(list.Find(subject).ClientURLs, s.TLS().Load)

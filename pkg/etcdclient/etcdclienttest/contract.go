@@ -179,7 +179,7 @@ var meanings = []error{
 	etcdclient.ErrUnstarted, etcdclient.ErrNoEndpoint, etcdclient.ErrClosed, etcdclient.ErrSetChanged,
 	etcdclient.ErrMisdirected, etcdclient.ErrNotInSync, etcdclient.ErrNotLearner, etcdclient.ErrTooManyLearners,
 	etcdclient.ErrQuorumAtRisk, etcdclient.ErrMemberNotFound, etcdclient.ErrAlreadyExists, etcdclient.ErrNotLeader,
-	etcdclient.ErrBadTransferee, etcdclient.ErrRefused, etcdclient.ErrOutcomeUnknown, etcdclient.ErrIsCopied,
+	etcdclient.ErrBadTransferee, etcdclient.ErrRefused, etcdclient.ErrOutcomeUnknown, etcdclient.ErrDatabaseBeingRead,
 }
 
 // wantSilence fails unless err says that nothing was heard, which makes nobody a witness.

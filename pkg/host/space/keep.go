@@ -122,7 +122,7 @@ func (k *keeper) defragment(ctx context.Context, list *etcdclient.MemberList, le
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	err := k.client.Defragment(ctx, change)
-	if err == nil || errors.Is(err, etcdclient.ErrIsCopied) || errors.Is(err, etcdclient.ErrSetChanged) {
+	if err == nil || errors.Is(err, etcdclient.ErrDatabaseBeingRead) || errors.Is(err, etcdclient.ErrSetChanged) {
 		return err
 	}
 	k.retryAt = time.Now().Add(rest)

@@ -153,7 +153,7 @@ func (c *controller) defragment(ctx context.Context, change etcdclient.Change, m
 	case err == nil:
 		c.memory.end()
 		c.Recorder.Event(eventSuccess, fmt.Sprintf("%s was defragmented in %s", m.Label(), c.Clock.Since(began).Round(time.Millisecond)))
-	case errors.Is(err, etcdclient.ErrIsCopied) && c.memory.countWait():
+	case errors.Is(err, etcdclient.ErrDatabaseBeingRead) && c.memory.countWait():
 		c.waitForBackup(m.Label())
 	case errors.Is(err, etcdclient.ErrSetChanged):
 		c.memory.leave()
