@@ -39,7 +39,7 @@ func probesOf(t *testing.T, client *etcdclient.Client, list etcdclient.MemberLis
 	}
 	of := map[facts.MemberID]etcdclient.Probe{}
 	for _, p := range probes {
-		of[p.Member] = p
+		of[p.ID] = p
 	}
 	return of
 }

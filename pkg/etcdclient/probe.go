@@ -11,9 +11,9 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
-// Probe is what one member reported through its own endpoint.
+// Probe is a listed member, and what it reported through its own endpoint.
 type Probe struct {
-	Member facts.MemberID
+	Member
 	// Err is nil when the member served the read that its role asks for: a linearizable one for a voter, a serializable
 	// one for a learner. Else it is ErrCannotServe, ErrLearnerCannotServe, ErrOtherMember, ErrUnstarted, ErrClosed or
 	// ErrNoAnswer.
@@ -122,11 +122,11 @@ func spread(alarms []Alarm, probes []Probe) {
 		p.Corrupt, p.NoSpace = facts.False, facts.False
 		for _, a := range alarms {
 			switch {
-			case a.Kind == AlarmCorrupt && (a.Member == p.Member || a.Member == 0):
+			case a.Kind == AlarmCorrupt && (a.Member == p.ID || a.Member == 0):
 				p.Corrupt = facts.True
-			case a.Kind == AlarmNoSpace && a.Member == p.Member:
+			case a.Kind == AlarmNoSpace && a.Member == p.ID:
 				p.NoSpace = facts.True
-			case a.Kind == AlarmOther && (a.Member == p.Member || a.Member == 0) && !p.Corrupt.Holds():
+			case a.Kind == AlarmOther && (a.Member == p.ID || a.Member == 0) && !p.Corrupt.Holds():
 				p.Corrupt = facts.Unknown
 			}
 		}
@@ -137,17 +137,17 @@ func spread(alarms []Alarm, probes []Probe) {
 // knows no leader.
 func (c *Client) probe(ctx context.Context, clusterID uint64, m *Member) Probe {
 	if !m.Started() {
-		return Probe{Member: m.ID, Err: ErrUnstarted}
+		return Probe{Member: *m, Err: ErrUnstarted}
 	}
 	if err := c.enter(ctx); err != nil {
-		return Probe{Member: m.ID, Err: explainRead(err)}
+		return Probe{Member: *m, Err: explainRead(err)}
 	}
 	defer c.leave()
 	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
 	defer cancel()
 	var (
 		expected = Header{ClusterID: clusterID, Member: m.ID}
-		p        = Probe{Member: m.ID}
+		p        = Probe{Member: *m}
 		status   Status
 		unknown  error
 		activity Activity

@@ -163,16 +163,16 @@ func (w *world) observe() pass.Pass {
 		node.Addresses, node.PeerAddress = []netip.Addr{address(h)}, address(h)
 		node.Etcd.ContainerReady, node.Etcd.Ready = facts.False, facts.False
 	}
-	for i, m := range list.Members {
+	for _, m := range probes {
 		host := hostAt(w.addressOf(m.PeerURLs))
-		world.Members = append(world.Members, w.member(m, probes[i]))
-		if probes[i].StatusKnown {
-			world.Leader = cmp.Or(probes[i].Status.Leader, world.Leader)
+		world.Members = append(world.Members, w.member(m))
+		if m.StatusKnown {
+			world.Leader = cmp.Or(m.Status.Leader, world.Leader)
 		}
 		node := world.Node(host)
-		node.Etcd.ContainerReady, node.Etcd.Ready = facts.Known(m.Started()), facts.Known(probes[i].Err == nil)
-		world.Guards = append(world.Guards, facts.Guard{Node: host.Node(), Phase: facts.PodRunning, Ready: probes[i].Err == nil})
-		if probes[i].Err != nil && m.Started() {
+		node.Etcd.ContainerReady, node.Etcd.Ready = facts.Known(m.Started()), facts.Known(m.Err == nil)
+		world.Guards = append(world.Guards, facts.Guard{Node: host.Node(), Phase: facts.PodRunning, Ready: m.Err == nil})
+		if m.Err != nil && m.Started() {
 			node.Ready = facts.False
 		}
 	}
@@ -186,14 +186,14 @@ func (w *world) observe() pass.Pass {
 	return p
 }
 
-func (w *world) member(m etcdclient.Member, probe etcdclient.Probe) facts.Member {
+func (w *world) member(m etcdclient.Probe) facts.Member {
 	out := facts.Member{
 		ID: m.ID, Name: m.Name, PeerURLs: m.PeerURLs, PeerAddresses: []netip.Addr{w.addressOf(m.PeerURLs)},
-		Started: m.Started(), Learner: m.Learner, Health: facts.Healthy, CannotServe: probe.CannotServe,
+		Started: m.Started(), Learner: m.Learner, Health: facts.Healthy, CannotServe: m.CannotServe,
 		Corrupt: facts.False, NoSpace: facts.False, AddressClaimed: facts.True,
-		AppliedIndex: probe.Status.AppliedIndex, Version: probe.Status.Version, DatabaseBytes: probe.Status.DatabaseBytes,
+		AppliedIndex: m.Status.AppliedIndex, Version: m.Status.Version, DatabaseBytes: m.Status.DatabaseBytes,
 	}
-	if probe.Err != nil && m.Started() {
+	if m.Err != nil && m.Started() {
 		out.Health = facts.Unhealthy
 		out.UnhealthyFor = time.Since(w.downSince)
 	}

@@ -207,10 +207,10 @@ func (s *suite) probes(list etcdclient.MemberList) map[facts.MemberID]etcdclient
 	}
 	of := map[facts.MemberID]etcdclient.Probe{}
 	for i, p := range probes {
-		if p.Member != list.Members[i].ID {
-			s.Fatalf("probe %d is of member %s, listed there is %s", i, p.Member, list.Members[i].ID)
+		if p.ID != list.Members[i].ID {
+			s.Fatalf("probe %d is of member %s, listed there is %s", i, p.ID, list.Members[i].ID)
 		}
-		of[p.Member] = p
+		of[p.ID] = p
 	}
 	return of
 }
@@ -221,7 +221,7 @@ func didServe(p etcdclient.Probe) error {
 	case p.Err != nil:
 		return p.Err
 	case p.CannotServe != facts.False || !p.StatusKnown:
-		return fmt.Errorf("member %s served, yet its probe is %+v", p.Member, p)
+		return fmt.Errorf("member %s served, yet its probe is %+v", p.ID, p)
 	}
 	return nil
 }

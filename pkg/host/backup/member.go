@@ -66,12 +66,12 @@ func (c Config) ask(ctx context.Context, client *etcdclient.Client) source {
 	}
 	self.ClientURLs = []string{c.Endpoint}
 	probes, _ := client.Probe(ctx, list)
-	for i, p := range probes {
-		if p.Member == self.ID {
+	for _, p := range probes {
+		if p.ID == self.ID {
 			s.Corrupt = p.Corrupt
 		}
 		if p.Defragmenting {
-			s.defragmenting = list.Members[i].Name
+			s.defragmenting = p.Name
 		}
 	}
 	return s

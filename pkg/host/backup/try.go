@@ -112,8 +112,7 @@ func (c Config) areAllHealthy(ctx context.Context, client *etcdclient.Client) fa
 	if err != nil {
 		return facts.Unknown
 	}
-	return facts.Known(!slices.ContainsFunc(list.Members, func(m etcdclient.Member) bool { return m.Learner }) &&
-		!slices.ContainsFunc(probes, func(p etcdclient.Probe) bool { return p.Err != nil }))
+	return facts.Known(!slices.ContainsFunc(probes, func(p etcdclient.Probe) bool { return p.Learner || p.Err != nil }))
 }
 
 // freeMemory returns how many bytes the host can give away; 0 if it does not say.

@@ -58,10 +58,10 @@ func handOver(ctx context.Context, client *etcdclient.Client, endpoint string) e
 	}
 	// A voter that answers has all that was acknowledged before it was asked.
 	i := slices.IndexFunc(probes, func(p etcdclient.Probe) bool {
-		return p.Member != self.Member && p.Err == nil && !p.Corrupt.Holds() && !list.Find(p.Member).Learner
+		return p.ID != self.Member && p.Err == nil && !p.Corrupt.Holds() && !p.Learner
 	})
 	if i < 0 {
 		return nil
 	}
-	return client.MoveLeader(ctx, etcdclient.Change{Endpoints: []string{endpoint}, Judged: list.Judged(), Through: self.Member}, probes[i].Member)
+	return client.MoveLeader(ctx, etcdclient.Change{Endpoints: []string{endpoint}, Judged: list.Judged(), Through: self.Member}, probes[i].ID)
 }

@@ -56,9 +56,9 @@ func (r *restoring) situation(ctx context.Context) (s decide.Situation, list *et
 	if err != nil {
 		return s, nil, err
 	}
-	for i, m := range list.Members {
-		if m.ID != list.AnsweredBy && !m.Learner {
-			s.Others = append(s.Others, decide.Host{Name: cmp.Or(m.Name, m.ID.String()), Member: m.ID, Runs: facts.Known(probes[i].Err == nil)})
+	for _, p := range probes {
+		if p.ID != list.AnsweredBy && !p.Learner {
+			s.Others = append(s.Others, decide.Host{Name: cmp.Or(p.Name, p.ID.String()), Member: p.ID, Runs: facts.Known(p.Err == nil)})
 		}
 	}
 	return s, list, nil

@@ -73,12 +73,12 @@ func (k *keeper) takeStep(ctx context.Context) (full bool, err error) {
 	var voters []defrag.Database
 	var own *etcdclient.Probe
 	for i, p := range probes {
-		if p.Member == list.AnsweredBy {
+		if p.ID == list.AnsweredBy {
 			own = &probes[i]
 		}
-		if !list.Members[i].Learner {
+		if !p.Learner {
 			voters = append(voters, defrag.Database{
-				Member: p.Member, Healthy: p.Err == nil,
+				Member: p.ID, Healthy: p.Err == nil,
 				Bytes: p.Status.DatabaseBytes, Used: p.Status.DatabaseUsed, Limit: p.Status.DatabaseLimit,
 			})
 		}

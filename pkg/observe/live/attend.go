@@ -48,9 +48,9 @@ func newAttendance(o *Observer) *attendance {
 func (a *attendance) attend(list etcdclient.MemberList, probes []etcdclient.Probe) {
 	a.forgetOthers(list.Members)
 	served := voters{list: list}
-	for i := range probes {
-		if m := &list.Members[i]; probes[i].Err == nil && !m.Learner {
-			served.members = append(served.members, *m)
+	for _, p := range probes {
+		if p.Err == nil && !p.Learner {
+			served.members = append(served.members, p.Member)
 		}
 	}
 	select {

@@ -113,7 +113,7 @@ func without(urls, others []string) []string {
 }
 
 func convertProbe(p *etcdclient.Probe) observe.Probe {
-	probe := observe.Probe{Member: p.Member, Served: facts.True, CannotServe: p.CannotServe, Corrupt: p.Corrupt, NoSpace: p.NoSpace, Defragmenting: p.Defragmenting}
+	probe := observe.Probe{Member: p.ID, Served: facts.True, CannotServe: p.CannotServe, Corrupt: p.Corrupt, NoSpace: p.NoSpace, Defragmenting: p.Defragmenting}
 	switch {
 	case p.Err == nil:
 	case errors.Is(p.Err, etcdclient.ErrUnstarted), errors.Is(p.Err, etcdclient.ErrClosed):

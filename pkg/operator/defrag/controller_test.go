@@ -125,13 +125,13 @@ func (s *scene) pass() {
 	seen.ObservedAt, seen.ClusterID, seen.Leader = at, list.ClusterID, probes[0].Status.Leader
 	seen.Budget.MinAvailable, seen.Budget.DisruptionsAllowed = 4, 0
 	var etcd observe.Etcd
-	for i, m := range list.Members {
+	for i, m := range probes {
 		etcd.Members = append(etcd.Members, observe.Member{ID: m.ID, ClientURLs: m.ClientURLs})
 		of := &seen.Members[i]
-		of.ID, of.PeerURLs, of.DatabaseBytes = m.ID, m.PeerURLs, probes[i].Status.DatabaseBytes
+		of.ID, of.PeerURLs, of.DatabaseBytes = m.ID, m.PeerURLs, m.Status.DatabaseBytes
 		of.Name, seen.Nodes[i].Name, seen.Guards[i].Node, seen.NodeStatuses[i].Node = m.Name, facts.NodeName(m.Name), facts.NodeName(m.Name), facts.NodeName(m.Name)
 		seen.Machines[i].NodeRef = facts.NodeName(m.Name)
-		of.Fragmented = facts.Known(facts.IsFragmented(of.DatabaseBytes, probes[i].Status.DatabaseUsed))
+		of.Fragmented = facts.Known(facts.IsFragmented(of.DatabaseBytes, m.Status.DatabaseUsed))
 	}
 	s.memory.AddFacts(&seen)
 	s.source.Publish(pass.Pass{Decisions: decide.About(seen), Etcd: etcd, Endpoints: s.etcd.Endpoints()})

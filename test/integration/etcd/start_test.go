@@ -132,7 +132,7 @@ func (c *cluster) serves(t *testing.T, h *host) {
 		}
 		probes, err := client.Probe(t.Context(), list)
 		for _, p := range probes {
-			if id := idOf(list, h); id != 0 && p.Member == id {
+			if id := idOf(list, h); id != 0 && p.ID == id {
 				return p.Err
 			}
 		}
