@@ -18,6 +18,12 @@ const (
 	WriteTimeout = 5 * time.Second
 )
 
+// DatabaseTimeout is how long a member may take to hash or defragment its database: a minute, and what a slow disk needs.
+func DatabaseTimeout(bytes int64) time.Duration {
+	const bytesPerSecond = 10 << 20
+	return time.Minute + time.Duration(bytes/bytesPerSecond)*time.Second
+}
+
 // askAll is the time within which all members are asked when none of them answers a read that any of them could serve.
 const askAll = time.Second
 

@@ -13,14 +13,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-const (
-	// Name is the controller's name and the prefix of its conditions.
-	Name = "ComparisonController"
-
-	// A voter has a minute, and another second for each of so many bytes.
-	patience       = time.Minute
-	bytesPerSecond = 10 << 20
-)
+// Name is the controller's name and the prefix of its conditions.
+const Name = "ComparisonController"
 
 type controller struct {
 	*pass.Operator
@@ -56,7 +50,7 @@ func (c *controller) compare(ctx context.Context, p *pass.Pass) {
 	limit, names := time.Duration(0), map[facts.MemberID]string{}
 	for i := range p.Snapshot.Members {
 		if m := &p.Snapshot.Members[i]; !m.Learner && m.IsHealthy() {
-			limit += patience + time.Duration(m.DatabaseBytes/bytesPerSecond)*time.Second
+			limit += etcdclient.DatabaseTimeout(m.DatabaseBytes)
 			names[m.ID] = m.Name
 		}
 	}

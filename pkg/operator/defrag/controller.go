@@ -32,10 +32,6 @@ const (
 	// askEvery is how often it is read while only condition Disabled depends on it.
 	askEvery = 10 * time.Minute
 
-	// A member has a minute, and another second for each of so many bytes: a slow disk writes as much.
-	patience       = time.Minute
-	bytesPerSecond = 10 << 20
-
 	// The reasons of events, which others look for.
 	eventAttempt = Name + "DefragmentAttempt"
 	eventSuccess = Name + "DefragmentSuccess"
@@ -144,7 +140,7 @@ func (c *controller) waitForBackup(member string) {
 
 func (c *controller) defragment(ctx context.Context, change etcdclient.Change, m *facts.HostedMember) {
 	defer c.Source.AskForPass()
-	ctx, cancel := context.WithTimeout(ctx, patience+time.Duration(m.DatabaseBytes/bytesPerSecond)*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, etcdclient.DatabaseTimeout(m.DatabaseBytes))
 	defer cancel()
 	began := c.Clock.Now()
 	c.Recorder.Event(eventAttempt, m.Label()+" is to be defragmented")
