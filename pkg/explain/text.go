@@ -355,17 +355,11 @@ func (e *Explanation) subject(r *Refusal) string {
 }
 
 func (m *Member) role() string {
-	role := "voter"
-	switch {
-	case !m.Voting:
-		role = "learner"
-	case m.Leader:
-		role = "leader"
-	}
+	role := facts.StartedRole(!m.Voting, m.Leader)
 	if !m.Started {
-		return "unstarted " + role
+		role = facts.RoleUnstarted + " " + role
 	}
-	return role
+	return string(role)
 }
 
 // podTroubles are those of guards, or of etcd pods.

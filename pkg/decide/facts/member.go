@@ -12,12 +12,18 @@ const (
 )
 
 func (s *Snapshot) roleOf(m *Member) Role {
-	switch {
-	case !m.Started:
+	if !m.Started {
 		return RoleUnstarted
-	case m.Learner:
+	}
+	return StartedRole(m.Learner, m.ID == s.Leader)
+}
+
+// StartedRole returns the role that a member has once it has started.
+func StartedRole(learner, leader bool) Role {
+	switch {
+	case learner:
 		return RoleLearner
-	case m.ID == s.Leader:
+	case leader:
 		return RoleLeader
 	default:
 		return RoleVoter
