@@ -48,11 +48,9 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 func (c *controller) compare(ctx context.Context, p *pass.Pass) {
 	defer c.Source.AskForPass()
 	limit, names := time.Duration(0), map[facts.MemberID]string{}
-	for i := range p.Snapshot.Members {
-		if m := &p.Snapshot.Members[i]; !m.Learner && m.IsHealthy() {
-			limit += etcdclient.DatabaseTimeout(m.DatabaseBytes)
-			names[m.ID] = m.Name
-		}
+	for _, m := range rollout.VotersToCompare(&p.Snapshot) {
+		limit += etcdclient.DatabaseTimeout(m.DatabaseBytes)
+		names[m.ID] = m.Name
 	}
 	var voters []etcdclient.Member
 	for _, m := range p.Etcd.Members {

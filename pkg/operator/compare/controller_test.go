@@ -23,6 +23,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -161,7 +162,7 @@ func TestVotersAreComparedBeforeAndAfterEachThatGetsAnotherEtcd(t *testing.T) {
 			s.runs[(i+1)%3] = newRevision
 		}
 		s.expect(reason.RevisionsCurrent, reason.RevisionsCurrent, reason.RevisionsCurrent)
-		time.Sleep(2 * lasts)
+		time.Sleep(2 * time.Hour)
 		s.expect(reason.RevisionsCurrent, reason.RevisionsCurrent)
 		if s.hashes != 4*3 {
 			s.Errorf("databases were read %d times", s.hashes)
@@ -172,7 +173,7 @@ func TestVotersAreComparedBeforeAndAfterEachThatGetsAnotherEtcd(t *testing.T) {
 		s.etcd.Damage(s.T, s.member(1))
 		s.expect(reason.WaitingForComparison, reason.VotersDiffer, reason.VotersDiffer)
 		s.degraded(reason.VotersDiffer, "the data of node-b")
-		time.Sleep(lasts)
+		time.Sleep(time.Hour)
 		s.expect(reason.VotersDiffer, reason.VotersDiffer)
 		if s.hashes != 2*3 {
 			s.Errorf("databases were read %d times", s.hashes)
@@ -186,7 +187,7 @@ func TestVotersAreComparedBeforeAndAfterEachThatGetsAnotherEtcd(t *testing.T) {
 		s.expect(reason.RevisionsCurrent, reason.RevisionsCurrent)
 		s.degraded(reason.VotersDiffer, "the data of node-a")
 		// Somebody may have mended it.
-		time.Sleep(lasts)
+		time.Sleep(time.Hour)
 		s.expect(reason.RevisionsCurrent)
 		if s.hashes != 3*3 {
 			s.Errorf("databases were read %d times", s.hashes)
@@ -267,7 +268,7 @@ func TestVotersAreComparedOnceADay(t *testing.T) {
 	run(t, "a difference outlasts a restart of the operator, and a lost pod", func(s *scene) {
 		s.etcd.Damage(s.T, s.member(1))
 		after(s, 2*time.Hour, 3)
-		s.memory.deviation, s.memory.comparedState, s.memory.at = "", "", time.Time{}
+		s.memory.comparisons = rollout.NewComparisons(time.Now())
 		after(s, 0, 3)
 		s.away, s.lost = 0, 0
 		after(s, 0, 0)

@@ -18,14 +18,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-const (
-	// lasts is how long a comparison counts, and pause the time until another one is tried after one that failed.
-	lasts = time.Hour
-	pause = time.Minute
-	// routineEvery is the time between two comparisons that no rollout needs. Only they find data that differ between upgrades.
-	routineEvery = 24 * time.Hour
-)
-
 // Memory is what this process knows of comparisons, and which image of etcd runs where. Several goroutines may use it.
 type Memory struct {
 	clock clock.PassiveClock
@@ -33,25 +25,13 @@ type Memory struct {
 	configMaps corelisters.ConfigMapNamespaceLister
 	pods       corelisters.PodNamespaceLister
 
-	mu sync.Mutex
-	// busy: voters are being compared. due: a rollout has asked for it, and its last member has to be compared yet.
-	busy, due bool
-	// comparedState is what the voters ran when those in compared were, at is when that was. deviation says whose copies were different.
-	comparedState string
-	compared      []facts.MemberID
-	at            time.Time
-	deviation     string
-	// failure says why the last comparison told nothing. The next one may begin at retryAt.
-	failure reason.Finding
-	retryAt time.Time
-	// routine: nothing waits for the comparison that runs. The next such one may begin at routineAt.
-	routine   bool
-	routineAt time.Time
+	mu          sync.Mutex
+	comparisons rollout.Comparisons
 }
 
 // NewMemory returns what a process knows that has just started.
 func NewMemory(c clock.PassiveClock, configMaps corelisters.ConfigMapNamespaceLister, pods corelisters.PodNamespaceLister) *Memory {
-	return &Memory{clock: c, configMaps: configMaps, pods: pods, routineAt: c.Now().Add(lasts)}
+	return &Memory{clock: c, configMaps: configMaps, pods: pods, comparisons: rollout.NewComparisons(c.Now())}
 }
 
 // AddFacts adds to a Snapshot what is known.
@@ -70,25 +50,7 @@ func (m *Memory) AddFacts(s *facts.Snapshot) {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	// Voters that differ do so until another comparison says that they do not.
-	if m.deviation != "" || m.stillCounts(s) {
-		s.VotersAgree, s.Deviation = facts.Known(m.deviation == ""), m.deviation
-	}
-}
-
-// stillCounts: since the last comparison nobody got another revision, and no voter came back that was away then.
-func (m *Memory) stillCounts(s *facts.Snapshot) bool {
-	return m.comparedState == runningIn(s) && m.clock.Since(m.at) < lasts &&
-		!slices.ContainsFunc(healthyVoters(s), func(id facts.MemberID) bool { return !slices.Contains(m.compared, id) })
-}
-
-func healthyVoters(s *facts.Snapshot) (ids []facts.MemberID) {
-	for i := range s.Members {
-		if m := &s.Members[i]; !m.Learner && m.IsHealthy() {
-			ids = append(ids, m.ID)
-		}
-	}
-	return ids
+	s.VotersAgree, s.Deviation = m.comparisons.VotersAgree(s, m.clock.Now())
 }
 
 // imageIn is that of etcd in a revision; empty if it is not known.
@@ -112,40 +74,18 @@ func imageOf(pod *corev1.Pod) string {
 	return pod.Spec.Containers[i].Image
 }
 
-// runningIn changes whenever a member comes, goes or gets another revision, or another one is to be installed.
-func runningIn(s *facts.Snapshot) string {
-	revisions := []string{}
-	for i := range s.Nodes {
-		revisions = append(revisions, fmt.Sprintf("%s %d", s.Nodes[i].Name, s.Nodes[i].Etcd.Revision))
-	}
-	slices.Sort(revisions)
-	return fmt.Sprint(s.ClusterID, s.MemberDigest(), s.LatestRevision, revisions)
-}
-
-// begin reports whether the voters are to be compared now: a rollout waits for it, a rollout has just ended, or a day has
-// passed (rule R19). An operator that was restarted learns the second from the old version of the ClusterOperator.
-func (m *Memory) begin(p *pass.Pass) bool {
+// begin reports whether the voters are to be compared now. If so, end must follow.
+func (m *Memory) begin(p *pass.Pass) (begins bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	s := &p.Snapshot
-	waits := p.Rollout.Reason == reason.WaitingForComparison || p.Rollout.Reason == reason.VotersDiffer
-	m.due = m.due || m.at.IsZero() && !m.busy && differedBefore(p)
-	upToDate := rollout.VotersUpToDate(facts.NewView(s))
-	needed := waits || upToDate && (m.due || m.deviation != "" || p.Upgrading())
-	idle := upToDate && len(healthyVoters(s)) > 1 && p.Membership.Busy().Reason == "" && p.Defrag.Hold == ""
-	if (needed || !idle) && !m.busy && m.failure.Reason == reason.DailyComparisonFailed {
-		// Nobody tries that one again now.
-		m.failure = reason.Finding{}
-	}
-	wanted := (needed || idle && m.clock.Now().After(m.routineAt)) && !m.stillCounts(s)
-	if m.busy || !wanted || s.Defragmenting != 0 || p.Defrag.Reason == reason.Defragmenting || m.clock.Now().Before(m.retryAt) {
-		return false
-	}
-	m.busy, m.due, m.routine = true, waits, !needed
-	return true
+	m.comparisons, begins = m.comparisons.Begin(rollout.Situation{
+		View: facts.NewView(&p.Snapshot), Now: m.clock.Now(), Rollout: p.Rollout.Reason, Defrag: p.Defrag.Reason,
+		MembersChange: p.Membership.Busy().Reason != "", Upgrading: p.Upgrading(), DifferedBefore: differedBefore(p),
+	})
+	return begins
 }
 
-// differedBefore reports whether a former process has found a difference. Its alert must not end with it.
+// differedBefore reports whether a condition says that the voters differ.
 func differedBefore(p *pass.Pass) bool {
 	etcd := p.Objects.Etcd
 	return etcd.Exists.Holds() && slices.ContainsFunc(etcd.Value.Status.Conditions, func(c operatorv1.OperatorCondition) bool {
@@ -153,40 +93,14 @@ func differedBefore(p *pass.Pass) bool {
 	})
 }
 
-// end takes what came of a comparison.
 func (m *Memory) end(s *facts.Snapshot, deviation string, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.busy, m.failure = false, reason.Finding{}
-	switch now := m.clock.Now(); {
-	case err == nil:
-		m.comparedState, m.compared, m.at, m.deviation = runningIn(s), healthyVoters(s), now, deviation
-		m.routineAt = now.Add(routineEvery)
-	case m.routine:
-		// Each attempt holds up the clients of every member for a moment.
-		m.routineAt = now.Add(lasts)
-		m.failure = reason.Finding{Reason: reason.DailyComparisonFailed, Other: err.Error()}
-	default:
-		m.due, m.retryAt = true, now.Add(pause)
-		m.failure = reason.Finding{Reason: reason.ComparisonFailed, Other: err.Error()}
-	}
+	m.comparisons = m.comparisons.End(s, m.clock.Now(), deviation, err)
 }
 
-// findings is what people should know, and when the next pass must begin at the latest.
-func (m *Memory) findings(step reason.Finding) (all []reason.Finding, next time.Time) {
+func (m *Memory) findings(step reason.Finding) ([]reason.Finding, time.Time) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	// A comparison that fails does not take back a difference.
-	if m.deviation != "" {
-		all = append(all, reason.Finding{Reason: reason.VotersDiffer, Subject: m.deviation})
-	}
-	if m.failure.Reason != "" {
-		all = append(all, m.failure)
-	} else if step.Reason == reason.WaitingForComparison {
-		all = append(all, step)
-	}
-	if m.clock.Now().Before(m.retryAt) {
-		next = m.retryAt
-	}
-	return all, next
+	return m.comparisons.Findings(step, m.clock.Now())
 }
