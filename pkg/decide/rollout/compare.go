@@ -51,9 +51,16 @@ func deviation(equal map[string][]string, voters int) string {
 	}
 }
 
-// VotersUpToDate reports whether every voter runs the latest revision and is healthy (rule R15.5). A node that has no voter any more
+// MayShowVersion reports whether ClusterOperator etcd may show the version of this release (rule R15.5). latestHasPod says that the
+// latest revision has this release's pod: with the same image of etcd, that revision comes some seconds after the operator has
+// started. An upgrade also waits for the last comparison of the voters (rule R15.7).
+func MayShowVersion(v *facts.View, latestHasPod, upgrading bool) bool {
+	return latestHasPod && votersUpToDate(v) && (!upgrading || v.VotersAgree.Holds())
+}
+
+// votersUpToDate reports whether every voter runs the latest revision and is healthy (rule R15.5). A node that has no voter any more
 // takes no revision, and does not count.
-func VotersUpToDate(v *facts.View) bool {
+func votersUpToDate(v *facts.View) bool {
 	return v.MemberList.Holds() && v.LatestRevision != 0 && !slices.ContainsFunc(v.SortedMembers, func(m *facts.HostedMember) bool {
 		return !m.Learner && (!m.IsHealthy() || m.Node != nil && m.Node.Etcd.Revision != v.LatestRevision)
 	})

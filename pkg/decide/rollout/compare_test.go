@@ -79,8 +79,28 @@ func TestWhoseCopiesDiffer(t *testing.T) {
 	}
 }
 
+// R15.5, R15.7
+func TestWhatElseTheVersionWaitsFor(t *testing.T) {
+	for name, test := range map[string]struct {
+		hasPod, upgrading bool
+		agree             facts.Fact
+		want              bool
+	}{
+		"the revision with the new pod":       {false, true, facts.True, false},
+		"the last comparison of an upgrade":   {true, true, facts.Unknown, false},
+		"voters that differ after an upgrade": {true, true, facts.False, false},
+		"nothing once they agree":             {true, true, facts.True, true},
+		"no comparison in a new cluster":      {true, false, facts.Unknown, true},
+	} {
+		s := world.New(world.Facts(func(s *facts.Snapshot) { s.VotersAgree = test.agree }))
+		if rollout.MayShowVersion(facts.NewView(&s), test.hasPod, test.upgrading) != test.want {
+			t.Errorf("%s: want %t", name, test.want)
+		}
+	}
+}
+
 // R15.5
-func TestWhenVotersAreUpToDate(t *testing.T) {
+func TestTheVersionWaitsUntilVotersAreUpToDate(t *testing.T) {
 	for name, test := range map[string]struct {
 		edits []world.Edit
 		want  bool
@@ -93,7 +113,7 @@ func TestWhenVotersAreUpToDate(t *testing.T) {
 		"no revision is known":        {[]world.Edit{latest(0, a, b, c)}, false},
 		"the members are not known":   {[]world.Edit{world.Facts(func(s *facts.Snapshot) { s.MemberList, s.Members = facts.Unknown, nil })}, false},
 	} {
-		if s := world.New(test.edits...); rollout.VotersUpToDate(facts.NewView(&s)) != test.want {
+		if s := world.New(test.edits...); rollout.MayShowVersion(facts.NewView(&s), true, false) != test.want {
 			t.Errorf("%s: want %t", name, test.want)
 		}
 	}

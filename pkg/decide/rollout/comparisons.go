@@ -62,7 +62,7 @@ func (c Comparisons) Begin(s Situation) (Comparisons, bool) {
 	}
 	waits := s.Rollout == reason.WaitingForComparison || s.Rollout == reason.VotersDiffer
 	c.due = c.due || c.at.IsZero() && s.DifferedBefore
-	upToDate := VotersUpToDate(s.View)
+	upToDate := votersUpToDate(s.View)
 	needed := waits || upToDate && (c.due || c.deviation != "" || s.Upgrading)
 	idle := upToDate && s.HealthyVoters > 1 && !s.MembersChange && s.PlannedDefragmentation == ""
 	if (needed || !idle) && c.failure.Reason == reason.DailyComparisonFailed {
