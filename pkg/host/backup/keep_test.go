@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -12,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
@@ -139,6 +141,32 @@ func TestAScheduleLeavesRoomOnTheDiskOfTheHost(t *testing.T) {
 	h.Kubernetes = "/proc"
 	if _, err := h.takeForSchedule(t.Context(), h.from, h.folder, 15, 0); err != nil {
 		t.Errorf("on another disk: %v", err)
+	}
+}
+
+// R16.5: only a new backup deletes old ones, so they must not take the room that it needs.
+func TestAScheduleKeepsFewerBackupsRatherThanLockItselfOut(t *testing.T) {
+	for name, test := range map[string]struct {
+		kubernetes string
+		want       int
+	}{"on the disk of the host": {"", 1}, "on another disk": {"/proc", 2}} {
+		h := newHost(t)
+		h.Kubernetes = cmp.Or(test.kubernetes, h.Kubernetes)
+		for range 2 {
+			s, err := h.situation(h.from, h.folder, nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			// Half a size more is free than a backup needs, and half a size less than must stay: others use this disk too.
+			h.from.database = 2 * s.Disk.Free / (2*(2+decide.Free) + 1)
+			h.now = h.now.Add(time.Hour)
+			if _, err := h.takeForSchedule(t.Context(), h.from, h.folder, 15, 0); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if got := h.count(t); got != test.want {
+			t.Errorf("%s: %d backups, want %d", name, got, test.want)
+		}
 	}
 }
 
