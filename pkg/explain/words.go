@@ -101,8 +101,8 @@ var (
 func (b *builder) finding(f reason.Finding) Finding {
 	message, subject := f.Message(), b.labelled(f.Subject)
 	switch {
-	case f.Reason == reason.MemberHealthUnknown && subject != nil && subject.Corrupt.Holds():
-		message = f.Subject + " answers, but has alarm CORRUPT: it counts neither as healthy nor as dead"
+	case f.Reason == reason.MemberHealthUnknown && subject != nil && subject.Corrupt.Holds() && subject.CountsAs() == facts.Unhealthy:
+		message = f.Subject + " has alarm CORRUPT: it is unhealthy, but not known to be dead"
 	case b.unstarted(f):
 		message = f.Subject + " has not started: it counts neither as healthy nor as dead"
 	case f.Reason == reason.WaitingForAPIServer:

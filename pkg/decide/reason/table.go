@@ -366,7 +366,7 @@ var Entries = []Entry{
 		Message: "nodeRef {other} of Machine {subject} is doubted: another Machine has it too, and the Node is not seen to have an address of this one",
 		Unblock: "correct status.nodeRef of Machine {subject}", DegradedAfter: AtOnce},
 	{Reason: MemberHealthUnknown, Rule: R10_1, Group: "Facts",
-		Message: "{subject} counts neither as healthy nor as dead: it gave no answer that tells, or has alarm CORRUPT, or its alarms are not known",
+		Message: "{subject} does not count as healthy, and is not known to be dead: its probe was inconclusive, or it has alarm CORRUPT, or its alarms are not known",
 		Unblock: "bring back its endpoint or etcd's quorum, or see to its alarm; a member is never removed on an unknown", DegradedAfter: 30 * time.Minute},
 	{Reason: MembershipAsExpected, Rule: R5, Group: "Membership: what is done",
 		Message: "{have} of {need} voters are healthy and nobody waits to join or to leave",
