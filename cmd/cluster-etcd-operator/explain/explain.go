@@ -104,6 +104,12 @@ func fromDirectory(path string) (*explain.Explanation, error) {
 	}
 	published, unreadable := publishedIn(gathered)
 	if published != nil {
+		// What could not be read may have shown that the operator was gone.
+		for _, w := range gathered.Warnings {
+			if w.Reason == mustgather.FileUnreadable {
+				published.Warnings = append(published.Warnings, explain.Warning(w))
+			}
+		}
 		return published, nil
 	}
 	snapshot, faults := observe.Snapshot(observe.Pass{
@@ -115,7 +121,7 @@ func fromDirectory(path string) (*explain.Explanation, error) {
 		Faults: faults, Unread: gathered.Unread, Budgets: gathered.Budgets,
 	}
 	for _, w := range gathered.Warnings {
-		in.Warnings = append(in.Warnings, explain.Warning{Reason: w.Reason, Message: w.Message})
+		in.Warnings = append(in.Warnings, explain.Warning(w))
 	}
 	if unreadable != nil {
 		in.Warnings = append(in.Warnings, explain.Warning{Reason: explain.InputUnreadable, Message: unreadable.Error()})

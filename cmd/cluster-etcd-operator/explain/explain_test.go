@@ -117,10 +117,11 @@ func TestAMustGatherHasWhatTheOperatorPublished(t *testing.T) {
 		change          func(files map[string]string)
 		source, warning string
 	}{
-		"an operator that ran":   {func(map[string]string) {}, "live", ""},
-		"one that was gone":      {func(f map[string]string) { f[operatorPods] = "items: []\nkind: PodList\n" }, "live", explain.OperatorNotRunning},
-		"one that wrote nothing": {func(f map[string]string) { f[etcd] = strings.Replace(f[etcd], ": Managed", ": Unmanaged", 1) }, "directory", ""},
-		"a damaged document":     {func(f map[string]string) { f[folder] = strings.Replace(f[folder], `"kind"`, "kind", 1) }, "directory", explain.InputUnreadable},
+		"an operator that ran":    {func(map[string]string) {}, "live", ""},
+		"one that was gone":       {func(f map[string]string) { f[operatorPods] = "items: []\nkind: PodList\n" }, "live", explain.OperatorNotRunning},
+		"its pods cannot be read": {func(f map[string]string) { f[operatorPods] = "items:" }, "live", "[{FileUnreadable "},
+		"one that wrote nothing":  {func(f map[string]string) { f[etcd] = strings.Replace(f[etcd], ": Managed", ": Unmanaged", 1) }, "directory", ""},
+		"a damaged document":      {func(f map[string]string) { f[folder] = strings.Replace(f[folder], `"kind"`, "kind", 1) }, "directory", explain.InputUnreadable},
 	} {
 		var got explain.Explanation
 		if err := json.Unmarshal([]byte(run(t, "json", func(f map[string]string) { f[folder] = string(list); test.change(f) })), &got); err != nil {

@@ -2,6 +2,7 @@ package preflight
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 
@@ -60,6 +61,11 @@ func fromDirectory(path string) (*observe.Observation, error) {
 	seen.Snapshot, seen.Faults = observe.Snapshot(observe.Pass{
 		At: gathered.At, Objects: gathered.Objects, Etcd: gathered.Etcd, OperatorVersion: gathered.OperatorVersion,
 	}, observe.ElapsedMemory())
+	for _, w := range gathered.Warnings {
+		if w.Reason == mustgather.FileUnreadable {
+			seen.Faults = append(seen.Faults, errors.New(w.Message))
+		}
+	}
 	return seen, nil
 }
 

@@ -3,6 +3,7 @@ package mustgather
 import (
 	"archive/tar"
 	"bufio"
+	"cmp"
 	"compress/gzip"
 	"errors"
 	"fmt"
@@ -101,7 +102,7 @@ func splitBase(name string) (base, below string, ok bool) {
 	return path.Join(append([]string{"."}, parts[:i]...)...), path.Join(parts[i:]...), true
 }
 
-// collect returns the needed files of a folder or archive.
+// collect returns the needed files of a folder or archive. Files with an error are those before the damage in an archive.
 func collect(name string) ([]file, error) {
 	info, err := os.Stat(name)
 	if err != nil {
@@ -112,9 +113,6 @@ func collect(name string) ([]file, error) {
 		read = readArchive
 	}
 	files, err := read(name)
-	if err != nil {
-		return nil, err
-	}
 	// A must-gather has a folder for each image. Those with objects of the cluster count.
 	var full []string
 	for _, f := range files {
@@ -134,9 +132,9 @@ func collect(name string) ([]file, error) {
 		}
 	}
 	if first == nil {
-		return nil, ErrNotGathering
+		return nil, cmp.Or(err, ErrNotGathering)
 	}
-	return files, nil
+	return files, err
 }
 
 func readFolder(name string) ([]file, error) {
@@ -203,13 +201,13 @@ func readArchive(name string) ([]file, error) {
 		}
 	}
 	var files []file
-	for in := tar.NewReader(from); ; {
+	for in := tar.NewReader(io.MultiReader(from, pastEnd{})); ; {
 		entry, err := in.Next()
 		if errors.Is(err, io.EOF) {
 			return files, nil
 		}
 		if err != nil {
-			return nil, fmt.Errorf("it is no folder and no whole tar or tar.gz archive: %w", err)
+			return files, fmt.Errorf("it is no folder and no whole tar or tar.gz archive: %w", err)
 		}
 		f, needed := fileOf(path.Clean(entry.Name))
 		if !needed || entry.Typeflag == tar.TypeDir {
@@ -221,6 +219,12 @@ func readArchive(name string) ([]file, error) {
 		files = append(files, f)
 	}
 }
+
+// pastEnd fails whoever reads beyond the last byte. A whole archive has an end mark, but package tar does not insist on it: it would
+// take one that is cut between two files for whole.
+type pastEnd struct{}
+
+func (pastEnd) Read([]byte) (int, error) { return 0, errCut }
 
 func fileOf(name string) (f file, needed bool) {
 	if path.Base(name) == timestamp {

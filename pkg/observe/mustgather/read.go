@@ -74,7 +74,7 @@ type item struct {
 // something else.
 func Read(name string) (*Gathered, error) {
 	files, err := collect(name)
-	if err != nil {
+	if len(files) == 0 {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
 	g := &gathering{items: map[string][]item{}, files: map[string]int{}, listed: map[string]bool{}, broken: map[string]bool{}}
@@ -85,6 +85,9 @@ func Read(name string) (*Gathered, error) {
 			continue
 		}
 		g.add(&f)
+	}
+	if err != nil {
+		g.cutOff(name, err)
 	}
 	result.Objects = g.objects()
 	result.Etcd = g.etcd()
@@ -97,7 +100,7 @@ func Read(name string) (*Gathered, error) {
 		result.Budgets = slices.DeleteFunc(all, func(b policyv1.PodDisruptionBudget) bool { return b.Name == guardBudget })
 	}
 	operators := decode[corev1.Pod](g, operatorPods)
-	result.OperatorGone = g.files[operatorPods] > 0 && !slices.ContainsFunc(operators, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodRunning })
+	result.OperatorGone = g.files[operatorPods] > 0 && !g.broken[operatorPods] && !slices.ContainsFunc(operators, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodRunning })
 	result.Unread = g.unread(&result.Objects)
 	result.Warnings = g.warnings
 	return result, nil
@@ -110,6 +113,16 @@ func (g *gathering) fail(part, file string, err error) {
 	w := Warning{FileUnreadable, fmt.Sprintf("read %s: %v", file, err)}
 	if !slices.Contains(g.warnings, w) {
 		g.warnings = append(g.warnings, w)
+	}
+}
+
+// cutOff notes that the rest of an archive is lost. It may have had more files of any part that no single file holds in full.
+func (g *gathering) cutOff(archive string, err error) {
+	g.warnings = append(g.warnings, Warning{FileUnreadable, fmt.Sprintf("read %s: %v; what follows the damage is unknown", archive, err)})
+	for _, p := range places {
+		if whole := g.listed[p.part] || strings.HasPrefix(p.place, "etcd_info/") && g.files[p.part] > 0; !whole {
+			g.broken[p.part] = true
+		}
 	}
 }
 
@@ -209,6 +222,9 @@ func decode[T any, P interface {
 	return all
 }
 
+// absent reports whether it is certain that no file of a part was gathered.
+func (g *gathering) absent(part string) bool { return g.files[part] == 0 && !g.broken[part] }
+
 // list is complete when there is a file of it, and every file could be read.
 func list[T any](g *gathering, part string, items []T) observe.List[T] {
 	if g.files[part] == 0 || g.broken[part] {
@@ -269,13 +285,13 @@ func (g *gathering) objects() observe.Objects {
 		}
 		*into = append(*into, m)
 	}
-	if g.files["Machine"] == 0 {
+	if g.absent("Machine") {
 		// The capability alone decides whether there is a Machine API (rule R2).
 		o.Machines.Complete, o.OtherMachines.Complete = facts.False, facts.False
 	}
 	version := o.ClusterVersion.Value
 	withoutMachineAPI := version != nil && !slices.Contains(version.Status.Capabilities.EnabledCapabilities, configv1.ClusterVersionCapabilityMachineAPI)
-	if g.files["ControlPlaneMachineSet"] == 0 && (g.files["Machine"] > 0 || withoutMachineAPI) {
+	if g.absent("ControlPlaneMachineSet") && (g.files["Machine"] > 0 || withoutMachineAPI) {
 		// A cluster need not have one, and then there is no folder for it.
 		o.ControlPlaneMachineSet = observe.Absent[machinev1.ControlPlaneMachineSet]()
 	}
@@ -285,10 +301,15 @@ func (g *gathering) objects() observe.Objects {
 // unread says of each part that is not known why, and warns of the files that are missing.
 func (g *gathering) unread(o *observe.Objects) map[string]string {
 	unread := map[string]string{}
+	// Of these parts one object is needed, whatever became of the others.
+	exists := map[string]facts.Fact{
+		"ClusterVersion": o.ClusterVersion.Exists, "Infrastructure": o.Infrastructure.Exists, "Network": o.Network.Exists, "ClusterOperator": o.ClusterOperator.Exists,
+		"Etcd": o.Etcd.Exists, "KubeAPIServer": o.KubeAPIServer.Exists, "ControlPlaneMachineSet": o.ControlPlaneMachineSet.Exists,
+	}
 	for _, p := range places {
 		where := p.place + map[bool]string{true: ".json", false: ".yaml"}[strings.HasPrefix(p.place, "etcd_info/")]
 		switch {
-		case p.part == otherBudgets || p.part == operatorPods || unread[p.part] != "" || p.part == "ControlPlaneMachineSet" && o.ControlPlaneMachineSet.Exists != facts.Unknown:
+		case p.part == otherBudgets || p.part == operatorPods || unread[p.part] != "" || exists[p.part] != facts.Unknown:
 		case g.broken[p.part]:
 			unread[p.part] = "not all of " + where + " could be read"
 		case g.files[p.part] == 0:

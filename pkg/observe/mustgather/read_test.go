@@ -232,6 +232,51 @@ func TestAStatusOfAnotherClusterIsNotTaken(t *testing.T) {
 	}
 }
 
+func TestOfATruncatedArchiveNothingThatIsLostCountsAsAbsent(t *testing.T) {
+	s := factstest.New()
+	files, name := mustgathertest.Files(&s), filepath.Join(t.TempDir(), "must-gather.tar")
+	read := func(content []byte) (*mustgather.Gathered, error) {
+		if err := os.WriteFile(name, content, 0o644); err != nil {
+			t.Fatal(err)
+		}
+		return mustgather.Read(name)
+	}
+	for _, zipped := range []bool{false, true} {
+		whole := archive(t, files, zipped)
+		want, err := read(whole)
+		if err != nil || len(want.Warnings) > 0 {
+			t.Fatalf("the whole archive: %+v, %v", want, err)
+		}
+		var last *mustgather.Gathered
+		// A tar archive has blocks of 512 bytes, so some cuts fall between two files. Its end mark takes two blocks.
+		for size := 256; size <= len(whole)-map[bool]int{false: 1024, true: 64}[zipped]; size += 256 {
+			g, err := read(whole[:size])
+			if err != nil && last == nil {
+				continue
+			}
+			if err != nil || !names(g, name) {
+				t.Fatalf("%d bytes: no warning names the archive: %v", size, err)
+			}
+			o := &g.Objects
+			for part, wrong := range map[string]bool{
+				"Nodes":             o.Nodes.Complete != facts.Unknown && len(o.Nodes.Items) != len(want.Objects.Nodes.Items),
+				"Machines":          o.Machines.Complete != facts.Unknown && len(o.Machines.Items) != len(want.Objects.Machines.Items),
+				"pods":              o.Pods.Complete != facts.Unknown && len(o.Pods.Items) != len(want.Objects.Pods.Items),
+				"the machine set":   o.ControlPlaneMachineSet.Exists != facts.Unknown && o.ControlPlaneMachineSet.Exists != want.Objects.ControlPlaneMachineSet.Exists,
+				"the etcd resource": o.Etcd.Exists.Holds() == (g.Unread["Etcd"] != ""),
+			} {
+				if wrong {
+					t.Errorf("%d bytes: wrong about %s", size, part)
+				}
+			}
+			last = g
+		}
+		if last == nil || !last.Etcd.MemberList.Holds() || !last.Objects.Etcd.Exists.Holds() || len(last.Objects.Nodes.Items) != 3 || !zipped && !last.Objects.Pods.Complete.Holds() {
+			t.Errorf("zipped %t: what was read whole is not kept", zipped)
+		}
+	}
+}
+
 func TestWhatIsNoGatheringIsRefused(t *testing.T) {
 	s := factstest.New()
 	files := mustgathertest.Files(&s)
@@ -248,13 +293,12 @@ func TestWhatIsNoGatheringIsRefused(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	whole := archive(t, files, true)
 	for name, test := range map[string]struct{ path, want string }{
-		"nothing":           {filepath.Join(two, "x"), "no such file"},
-		"an empty folder":   {t.TempDir(), mustgather.ErrNotGathering.Error()},
-		"a text":            {write("x", []byte("hello")), "it is no folder and no whole tar"},
-		"a damaged archive": {write("x.tar.gz", whole[:len(whole)/2]), "it is no folder and no whole tar"},
-		"two must-gathers":  {two, "it holds several must-gathers, such as monday/"},
+		"nothing":         {filepath.Join(two, "x"), "no such file"},
+		"an empty folder": {t.TempDir(), mustgather.ErrNotGathering.Error()},
+		"a text":          {write("x", []byte("hello")), "it is no folder and no whole tar"},
+		"an archive that ends before its first file": {write("x.tar.gz", archive(t, files, true)[:20]), "it is no folder and no whole tar"},
+		"two must-gathers":                           {two, "it holds several must-gathers, such as monday/"},
 	} {
 		if _, err := mustgather.Read(test.path); err == nil || !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%s: %v", name, err)
