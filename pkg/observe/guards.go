@@ -35,7 +35,7 @@ func (c *conversion) convertGuards() {
 		c.s.Guards = append(c.s.Guards, facts.Guard{
 			Node:     GuardNode(pod),
 			Phase:    facts.PodPhase(pod.Status.Phase),
-			Ready:    podReady(pod).Holds(),
+			Ready:    PodReady(pod).Holds(),
 			Deleting: pod.DeletionTimestamp != nil,
 			Outdated: c.GuardOutdated != nil && c.GuardOutdated(pod),
 		})

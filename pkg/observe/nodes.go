@@ -127,7 +127,7 @@ func (c *conversion) etcdPod(node string) facts.EtcdPod {
 		}
 		return facts.EtcdPod{Present: facts.False, ContainerRunning: facts.False, ContainerReady: facts.False, Ready: facts.False}
 	}
-	pod := facts.EtcdPod{Present: facts.True, Ready: podReady(&pods.Items[i])}
+	pod := facts.EtcdPod{Present: facts.True, Ready: PodReady(&pods.Items[i])}
 	if revision, err := strconv.Atoi(pods.Items[i].Labels[revisionLabel]); err == nil && revision > 0 {
 		pod.Revision = revision
 	}
@@ -154,7 +154,8 @@ func lostData(status *corev1.ContainerStatus) (facts.MemberID, bool) {
 	return 0, false
 }
 
-func podReady(pod *corev1.Pod) facts.Fact {
+// PodReady is what a pod's condition Ready says.
+func PodReady(pod *corev1.Pod) facts.Fact {
 	var reported []facts.Fact
 	for i := range pod.Status.Conditions {
 		if pod.Status.Conditions[i].Type != corev1.PodReady {

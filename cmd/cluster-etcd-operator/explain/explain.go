@@ -141,11 +141,16 @@ func publishedIn(gathered *mustgather.Gathered) (*explain.Explanation, error) {
 	if err != nil || !gathered.OperatorGone {
 		return document, err
 	}
+	warnNotRunning(document, "no pod of the operator is ready", gathered.At, "before the files were gathered")
+	return document, nil
+}
+
+// warnNotRunning says why nobody keeps a document current, and how old it is at a time; relative follows the age in the sentence.
+func warnNotRunning(document *explain.Explanation, why string, at time.Time, relative string) {
 	age := "some time"
-	if document.ObservedAt != nil && gathered.At.After(*document.ObservedAt) {
-		age = gathered.At.Sub(*document.ObservedAt).Round(time.Second).String()
+	if document.ObservedAt != nil && at.After(*document.ObservedAt) {
+		age = at.Sub(*document.ObservedAt).Round(time.Second).String()
 	}
 	document.Warnings = append(document.Warnings, explain.Warning{Reason: explain.OperatorNotRunning,
-		Message: "the operator does not run; it wrote this " + age + " before the files were gathered; see the pods of " + operatorNamespace})
-	return document, nil
+		Message: why + "; it wrote this " + age + " " + relative + "; see the pods of " + operatorNamespace})
 }

@@ -29,7 +29,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/lease"
 )
 
-var now = factstest.Epoch
+// now is two hours after the document was written.
+var now = factstest.Epoch.Add(3 * time.Hour)
 
 // configMap is what the operator of a cluster publishes in which a Machine is deleting.
 func configMap(t *testing.T) *corev1.ConfigMap {
@@ -66,8 +67,8 @@ func TestWhatTheOperatorPublishesIsPrinted(t *testing.T) {
 		want    string
 	}{
 		"an operator that runs":             {[]runtime.Object{configMap(t), leaseOf(time.Second)}, operatorv1.Managed, "\n\nWAITING  without node-a, 2 voters would remain"},
-		"one that is gone":                  {[]runtime.Object{configMap(t), leaseOf(time.Hour)}, operatorv1.Managed, "\n\nSTOPPED  the operator has not renewed its Lease since 2025-12-31T23:00:00Z"},
-		"one that never had a Lease":        {[]runtime.Object{configMap(t)}, operatorv1.Managed, "\n\nSTOPPED  the operator does not run"},
+		"one that is gone":                  {[]runtime.Object{configMap(t), leaseOf(time.Hour)}, operatorv1.Managed, "\n\nSTOPPED  the operator has not renewed its Lease since 2026-01-01T02:00:00Z; it wrote this 2h0m0s"},
+		"one that never had a Lease":        {[]runtime.Object{configMap(t)}, operatorv1.Managed, "\n\nSTOPPED  the operator does not run: it has no Lease; it wrote this 2h0m0s ago"},
 		"one that is told to write nothing": {[]runtime.Object{configMap(t), leaseOf(time.Second)}, operatorv1.Unmanaged, "\n\nSTOPPED  spec.managementState of the etcd resource is Unmanaged"},
 	} {
 		etcd := &operatorv1.Etcd{ObjectMeta: metav1.ObjectMeta{Name: "cluster"}, Spec: operatorv1.EtcdSpec{
@@ -113,15 +114,24 @@ func TestAMustGatherHasWhatTheOperatorPublished(t *testing.T) {
 	const folder = mustgathertest.Image + "/namespaces/openshift-etcd/core/configmaps.yaml"
 	const operatorPods = mustgathertest.Image + "/namespaces/openshift-etcd-operator/core/pods.yaml"
 	const etcd = mustgathertest.Image + "/cluster-scoped-resources/operator.openshift.io/etcds/cluster.yaml"
+	running := func(ready string) func(map[string]string) {
+		return func(f map[string]string) {
+			f[operatorPods] = `{"kind": "PodList", "items": [{"metadata": {"name": "x", "labels": {"app": "etcd-operator"}},
+				"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "` + ready + `"}]}}]}`
+			f["timestamp"] = now.Format(time.RFC3339)
+		}
+	}
 	for name, test := range map[string]struct {
 		change          func(files map[string]string)
 		source, warning string
 	}{
-		"an operator that ran":    {func(map[string]string) {}, "live", ""},
-		"one that was gone":       {func(f map[string]string) { f[operatorPods] = "items: []\nkind: PodList\n" }, "live", explain.OperatorNotRunning},
-		"its pods cannot be read": {func(f map[string]string) { f[operatorPods] = "items:" }, "live", "[{FileUnreadable "},
-		"one that wrote nothing":  {func(f map[string]string) { f[etcd] = strings.Replace(f[etcd], ": Managed", ": Unmanaged", 1) }, "directory", ""},
-		"a damaged document":      {func(f map[string]string) { f[folder] = strings.Replace(f[folder], `"kind"`, "kind", 1) }, "directory", explain.InputUnreadable},
+		"an operator that ran":             {running("True"), "live", "[]"},
+		"one whose pods were not gathered": {func(map[string]string) {}, "live", "[]"},
+		"one that crashes again and again": {running("False"), "live", "no pod of the operator is ready; it wrote this 2h0m0s before"},
+		"one that was gone":                {func(f map[string]string) { f[operatorPods] = "items: []\nkind: PodList\n" }, "live", explain.OperatorNotRunning},
+		"its pods cannot be read":          {func(f map[string]string) { f[operatorPods] = "items:" }, "live", "[{FileUnreadable "},
+		"one that wrote nothing":           {func(f map[string]string) { f[etcd] = strings.Replace(f[etcd], ": Managed", ": Unmanaged", 1) }, "directory", ""},
+		"a damaged document":               {func(f map[string]string) { f[folder] = strings.Replace(f[folder], `"kind"`, "kind", 1) }, "directory", explain.InputUnreadable},
 	} {
 		var got explain.Explanation
 		if err := json.Unmarshal([]byte(run(t, "json", func(f map[string]string) { f[folder] = string(list); test.change(f) })), &got); err != nil {

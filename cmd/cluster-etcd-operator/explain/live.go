@@ -69,12 +69,11 @@ func published(ctx context.Context, kube kubernetes.Interface, etcds operatorcli
 	held, err := kube.CoordinationV1().Leases(operatorNamespace).Get(ctx, lease.DefaultName, metav1.GetOptions{})
 	switch {
 	case apierrors.IsNotFound(err):
-		document.Warnings = append(document.Warnings, explain.Warning{Reason: explain.OperatorNotRunning, Message: "the operator does not run: it has no Lease; see the pods of " + operatorNamespace})
+		warnNotRunning(document, "the operator does not run: it has no Lease", now, "ago")
 	case err != nil:
 		document.Warnings = append(document.Warnings, explain.Warning{Reason: explain.ReadFailed, Message: "whether the operator runs is not known: " + err.Error()})
 	case held.Spec.RenewTime != nil && now.Sub(held.Spec.RenewTime.Time) > stale:
-		document.Warnings = append(document.Warnings, explain.Warning{Reason: explain.OperatorNotRunning, Message: "the operator has not renewed its Lease since " +
-			held.Spec.RenewTime.UTC().Format(time.RFC3339) + ", so this is what it thought then; see the pods of " + operatorNamespace})
+		warnNotRunning(document, "the operator has not renewed its Lease since "+held.Spec.RenewTime.UTC().Format(time.RFC3339), now, "ago")
 	}
 	return document, nil
 }

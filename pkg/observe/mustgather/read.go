@@ -37,7 +37,8 @@ type Gathered struct {
 	Budgets []policyv1.PodDisruptionBudget
 	// ConfigMaps are those of openshift-etcd.
 	ConfigMaps []corev1.ConfigMap
-	// OperatorGone: the pods of openshift-etcd-operator were read, and none runs.
+	// OperatorGone: the pods of openshift-etcd-operator were read, and none of the operator is Ready. The phase of one that
+	// crashes again and again is Running.
 	OperatorGone bool
 	// Unread says of each part that is not known, or not to the end, why: a clause that names the file. A part is called
 	// like a kind of objects, "ConfigMap NAME", or like a file of etcd_info.
@@ -100,7 +101,9 @@ func Read(name string) (*Gathered, error) {
 		result.Budgets = slices.DeleteFunc(all, func(b policyv1.PodDisruptionBudget) bool { return b.Name == guardBudget })
 	}
 	operators := decode[corev1.Pod](g, operatorPods)
-	result.OperatorGone = g.files[operatorPods] > 0 && !g.broken[operatorPods] && !slices.ContainsFunc(operators, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodRunning })
+	result.OperatorGone = g.files[operatorPods] > 0 && !g.broken[operatorPods] && !slices.ContainsFunc(operators, func(p corev1.Pod) bool {
+		return p.Labels["app"] == "etcd-operator" && observe.PodReady(&p).Holds()
+	})
 	result.Unread = g.unread(&result.Objects)
 	result.Warnings = g.warnings
 	return result, nil
