@@ -13,7 +13,6 @@ import (
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
-	apiequality "k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
@@ -250,14 +249,8 @@ func (b *builder) budgetsOf(node facts.NodeName) []string {
 	return names
 }
 
-// misshapen: the spec of the guards' budget is not the operator's, apart from the number, so that it is written anew.
 func (b *builder) misshapen() bool {
-	if !b.Objects.Budget.Exists.Holds() {
-		return false
-	}
-	spec := b.Objects.Budget.Value.Spec
-	wanted := policyv1.PodDisruptionBudgetSpec{MinAvailable: spec.MinAvailable, Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "guard"}}}
-	return spec.MinAvailable == nil || !apiequality.Semantic.DeepEqual(spec, wanted)
+	return b.Objects.Budget.Exists.Holds() && observe.Misshapen(b.Objects.Budget.Value)
 }
 
 func (b *builder) guards() Guard {

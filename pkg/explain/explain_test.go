@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -139,6 +140,17 @@ func TestDrainsThatPassAgainstTheRules(t *testing.T) {
 	} {
 		if got := string(test.e.Guard.Passing); got != test.want || !strings.Contains(words(test.e.Text()), test.want) {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func TestABudgetInPercentIsWrittenAnew(t *testing.T) {
+	for least, want := range map[intstr.IntOrString]Text{intstr.FromInt32(2): "Keep", intstr.FromString("51%"): "Set"} {
+		in := input()
+		in.Objects.Budget = observe.Found(&policyv1.PodDisruptionBudget{Spec: policyv1.PodDisruptionBudgetSpec{
+			MinAvailable: &least, Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "guard"}}}})
+		if got := New(in).Guard.Budget; got != want {
+			t.Errorf("minAvailable %s: got %s, want %s", &least, got, want)
 		}
 	}
 }

@@ -48,6 +48,13 @@ func (c *conversion) convertGuards() {
 	}
 }
 
+// Misshapen reports whether a budget says anything else than that a number of guards must stay. The operator writes such a one anew.
+func Misshapen(budget *policyv1.PodDisruptionBudget) bool {
+	spec := budget.Spec
+	return spec.MinAvailable == nil || spec.MinAvailable.Type != intstr.Int || !selectsGuards(spec.Selector) ||
+		spec != policyv1.PodDisruptionBudgetSpec{MinAvailable: spec.MinAvailable, Selector: spec.Selector}
+}
+
 // selectsGuards reports whether a budget speaks of all guards and of nothing else. What the disruption controller makes of
 // another selection says nothing about the guards.
 func selectsGuards(selector *metav1.LabelSelector) bool {

@@ -79,7 +79,7 @@ func (w *budgetWriter) raise(ctx context.Context, live *policyv1.PodDisruptionBu
 	if d.Budget == guard.SetBudget {
 		least = max(least, d.MinAvailable)
 	}
-	if least == keeps(live) && !misshapen(live) {
+	if least == keeps(live) && !observe.Misshapen(live) {
 		return live, true
 	}
 	return w.write(ctx, live, least, r)
@@ -227,10 +227,4 @@ func protects(live, wanted *policyv1.PodDisruptionBudget) bool {
 func keeps(b *policyv1.PodDisruptionBudget) int {
 	seen, _ := observe.Snapshot(observe.Pass{Objects: observe.Objects{Budget: observe.Found(b)}}, observe.ElapsedMemory())
 	return seen.Budget.MinAvailable
-}
-
-// misshapen reports whether a budget keeps its number of guards in another way than the operator writes.
-func misshapen(b *policyv1.PodDisruptionBudget) bool {
-	wanted, err := budget(keeps(b))
-	return err == nil && !equality.Semantic.DeepEqual(wanted.Spec, b.Spec)
 }

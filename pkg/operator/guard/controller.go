@@ -12,6 +12,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -63,7 +64,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 // enough of them. The budget is lowered last.
 func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result) {
 	d, seen := &p.Guard, &p.Snapshot.Budget
-	reshape := d.Budget == guard.KeepBudget && p.Objects.Budget.Exists.Holds() && misshapen(p.Objects.Budget.Value)
+	reshape := d.Budget == guard.KeepBudget && p.Objects.Budget.Exists.Holds() && observe.Misshapen(p.Objects.Budget.Value)
 	lowers := d.Budget == guard.DeleteBudget || d.Budget == guard.SetBudget && seen.Present.Holds() && d.MinAvailable < seen.MinAvailable
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
