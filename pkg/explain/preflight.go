@@ -46,15 +46,31 @@ func NewPreflight(o *observe.Objects, s facts.Snapshot, faults []error) Prefligh
 	p.versions(&s)
 	s.VotersAgree = facts.True
 	now := decide.About(s)
-	p.judge(now.Membership.Finding, now.Membership.Action == membership.Wait && now.Membership.Reason == reason.MembershipAsExpected)
-	for _, w := range now.Membership.Warnings {
-		p.judge(w.Finding, false)
+	if m := now.Membership; m.Action == membership.Wait && m.Reason == reason.MembershipAsExpected {
+		p.Well = append(p.Well, m.Message())
+	} else {
+		p.object(m.Finding)
 	}
-	p.judge(now.Rollout.Finding, now.Rollout.Reason == reason.RevisionsCurrent)
-	p.judge(now.Rollout.Create.Finding, now.Rollout.Create.Allowed)
+	for _, w := range now.Membership.Warnings {
+		p.object(w.Finding)
+	}
+	if r := now.Rollout; r.Reason == reason.RevisionsCurrent {
+		p.Well = append(p.Well, r.Message())
+	} else {
+		p.object(r.Finding)
+	}
+	if c := now.Rollout.Create; c.Allowed {
+		p.Well = append(p.Well, c.Message())
+	} else {
+		p.object(c.Finding)
+	}
 	s.LatestRevision++
 	for _, n := range decide.About(s).Rollout.Install {
-		p.judge(n.Finding, n.Answer != rollout.MustWait)
+		if n.Answer != rollout.MustWait {
+			p.Well = append(p.Well, n.Message())
+		} else {
+			p.object(n.Finding)
+		}
 	}
 	for _, m := range now.Hooks.Machines {
 		if m.Action != hook.None {
@@ -73,10 +89,9 @@ func NewPreflight(o *observe.Objects, s facts.Snapshot, faults []error) Prefligh
 	return p
 }
 
-func (p *Preflight) judge(f reason.Finding, well bool) {
-	if well {
-		p.Well = append(p.Well, f.Message())
-	} else if text := withRemedy(f.Message(), f.Unblock()); !slices.Contains(p.Against, text) {
+// object notes an objection once: several decisions may give the same.
+func (p *Preflight) object(f reason.Finding) {
+	if text := withRemedy(f.Message(), f.Unblock()); !slices.Contains(p.Against, text) {
 		p.Against = append(p.Against, text)
 	}
 }
