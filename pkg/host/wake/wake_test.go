@@ -128,7 +128,7 @@ func wakeAll(first *host, others ...*host) {
 	}
 }
 
-// L6
+// R14.8
 func TestAClusterServesAfterOneCommandOnEachHost(t *testing.T) {
 	hosts := newCluster(t, 3)
 	if err := refusals(hosts...); err == nil || !strings.Contains(err.Error(), "expired") {

@@ -55,7 +55,7 @@ func (b *bench) wakeUp(nodes ...string) {
 	}
 }
 
-// L6. Each member restarts once for both what hosts did and the new signers.
+// R14.8. Each member restarts once for both what hosts did and the new signers.
 func TestTheOperatorGoesOnFromWhatHostsDidWhenTheyWokeUp(t *testing.T) {
 	for name, test := range map[string]struct {
 		writes int

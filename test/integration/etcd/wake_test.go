@@ -12,7 +12,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wake/waketest"
 )
 
-// L6: members whose certificates expired refuse each other, until one command was run on each host.
+// R14.8: members whose certificates expired refuse each other, until one command was run on each host.
 func TestMembersServeAgainAfterTheirHostsWokeUp(t *testing.T) {
 	c := start(t, etcdclienttest.Spec{Voters: 3})
 	authority := etcdclienttest.NewAuthorityAt(t, time.Now().Add(-etcdclienttest.Validity-24*time.Hour))
