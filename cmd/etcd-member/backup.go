@@ -70,7 +70,7 @@ The data of a member that is cut off may be old: then the names of the files say
 					about += ". It is marked, since " + reason.Finding{Reason: doubt}.Message()
 				}
 				if err := os.WriteFile(result, []byte(about), 0o600); err != nil {
-					return fmt.Errorf("the backup was made, but it cannot be told: %w", err)
+					return fmt.Errorf("the backup was made, but its result cannot be written: %w", err)
 				}
 			}
 			// People's scripts look for these sentences.

@@ -33,7 +33,7 @@ func healthCommand() *cobra.Command {
 	r := record.Config{Endpoint: local, DataDirectory: dataDirectory, Log: os.Stderr}
 	command := serveCommand(&c, &cobra.Command{
 		Use:   "health",
-		Short: "Tell whether etcd is ready, and record its members and revision on the host",
+		Short: "Report whether etcd is ready, and record its members and revision on the host",
 		RunE: func(command *cobra.Command, _ []string) error {
 			client := etcdclient.New(etcdclient.Config{TLS: c.TLS})
 			defer client.Close()

@@ -76,7 +76,7 @@ func readActivity(metrics io.Reader) (Activity, error) {
 		open[line[2]] += calls
 	}
 	if err := lines.Err(); err != nil || len(open) == 0 {
-		return Activity{}, errors.Join(errors.New("the metrics do not tell"), err)
+		return Activity{}, errors.Join(errors.New("the metrics do not report which calls are open"), err)
 	}
 	return Activity{Reading: open["Snapshot"] > 0 || open["HashKV"] > 0, Defragmenting: open["Defragment"] > 0}, nil
 }

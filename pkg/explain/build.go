@@ -307,9 +307,9 @@ func (b *builder) passing(g *Guard) Text {
 	case len(b.Guard.Holds) == 0 || b.view.Budget.DisruptionsAllowed <= 0 || g.Misshapen || !slices.ContainsFunc(g.Pods, GuardPod.mayGo):
 		return ""
 	case b.writes():
-		lets = fmt.Sprintf("drains that should wait pass all the same: as it stands the budget allows %d, until the operator has written it anew", b.view.Budget.DisruptionsAllowed)
+		lets = fmt.Sprintf("drains that should wait pass all the same: the current budget allows %d, until the operator has written it anew", b.view.Budget.DisruptionsAllowed)
 	default:
-		lets = fmt.Sprintf("drains that should wait pass all the same: as it stands the budget allows %d, and the operator does not write it", b.view.Budget.DisruptionsAllowed)
+		lets = fmt.Sprintf("drains that should wait pass all the same: the current budget allows %d, and the operator does not write it", b.view.Budget.DisruptionsAllowed)
 	}
 	if left := b.view.HealthyVoters - 1; b.view.MemberList.Holds() && left >= 0 && left < facts.Quorum(b.view.Voters) {
 		lets += fmt.Sprintf("; a drain of the node of a healthy voter would leave %d of %d, and quorum is %d", left, b.view.Voters, facts.Quorum(b.view.Voters))

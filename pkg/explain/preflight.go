@@ -126,7 +126,7 @@ func (p *Preflight) versions(s *facts.Snapshot) {
 	}
 	switch runs := rollout.Oldest(versions); {
 	case runs == "":
-		p.Against = append(p.Against, "no member tells which etcd it runs")
+		p.Against = append(p.Against, "no member reports which etcd it runs")
 	case !rollout.RunsPod(runs):
 		p.Against = append(p.Against, fmt.Sprintf("a member runs etcd %s, and the operator needs %s: upgrade the cluster first", runs, rollout.OldestOfPod))
 	default:

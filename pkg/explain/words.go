@@ -111,7 +111,7 @@ func (b *builder) finding(f reason.Finding) Finding {
 		message += b.replacement(f)
 	}
 	if b.Source == SourceDirectory && slices.Contains(lasting, f.Reason) {
-		message += "; that must have lasted as long as the rule asks, which one look cannot tell"
+		message += "; that must have lasted as long as the rule asks, which the files do not record"
 	}
 	if why := b.unreadOf(f); len(why) > 0 {
 		message += " (not known: " + strings.Join(why, ", and ") + ")"
@@ -236,10 +236,10 @@ func (b *builder) unblock(f reason.Finding) string {
 	case f.Reason == reason.HookStrippedFromDeletingMachine && b.quorum.Held.Fails():
 		what = b.quorum.Unblock
 	case f.Reason == reason.HookStrippedFromDeletingMachine && b.view.Voters == 1:
-		what = "make a backup of etcd now: nothing holds the drain, and with the host goes the only copy of the data"
+		what = "make a backup of etcd now: nothing holds the drain, and the host has the only copy of the data"
 	}
 	if f.Reason == reason.WaitingForReplacementVoter && b.view.Voters == 1 {
-		what += "; make a backup of etcd first, and take no hook away: with the Machine goes the only copy of the data"
+		what += "; make a backup of etcd first, and take no hook away: the Machine has the only copy of the data"
 	}
 	if instead := b.ofGuard(f); instead != "" {
 		what = instead

@@ -118,7 +118,7 @@ func stopContext(changed <-chan struct{}) (context.Context, context.CancelFunc) 
 		defer cancel()
 		select {
 		case <-signals:
-			klog.InfoS("Told to stop")
+			klog.InfoS("Asked to stop")
 		case <-changed:
 			klog.InfoS("A file that this process was started from has changed")
 		case <-ctx.Done():

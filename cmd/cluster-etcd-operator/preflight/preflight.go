@@ -21,10 +21,10 @@ func NewCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "preflight",
 		Short: "Say whether this operator could take over from the one that OpenShift ships",
-		Long: `Prints one line for whatever stands against a take-over, is well, or would change, and then a verdict. It changes nothing. The
-exit status is 0 only if nothing stands against it.
+		Long: `Prints one line for whatever prevents a take-over, is well, or would change, and then a verdict. It changes nothing. The
+exit status is 0 only if nothing prevents it.
 
-It looks at the running cluster from a pod like the operator's, or with --must-gather at a must-gather.`,
+It checks the running cluster from a pod like the operator's, or with --must-gather a must-gather.`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			read := fromCluster

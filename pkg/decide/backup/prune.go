@@ -69,14 +69,14 @@ func leastMissed(backups []Backup, made string) int {
 		if b.Name == made || b.Proved && len(backups) > 2 {
 			continue
 		}
-		var stand int
+		var substitutes int
 		for _, newer := range backups[:i] {
 			if rank(newer) >= rank(b) {
-				stand++
+				substitutes++
 			}
 		}
-		if stand >= most {
-			least, most = i, stand
+		if substitutes >= most {
+			least, most = i, substitutes
 		}
 	}
 	return least

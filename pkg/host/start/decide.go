@@ -96,11 +96,11 @@ func Decide(s Situation) Decision {
 	case s.List == nil && s.Data.Condition == Readable && s.Later != "":
 		return Decision{Wait, fmt.Sprintf("%s has later data, of another cluster than %x; etcd waits for a member of that cluster; if that one has lost quorum for good, run quorum-restore.sh on %[1]s", s.Later, s.Data.Cluster)}
 	case s.List == nil && s.Data.Condition == Readable && s.Silent != "":
-		return Decision{Wait, fmt.Sprintf("etcd was away for more than %s, and a backup may have been restored on %s; if nobody tells of that within %[1]s, etcd starts on its data", doubt, s.Silent)}
+		return Decision{Wait, fmt.Sprintf("etcd was away for more than %s, and a backup may have been restored on %s; if no host reports that within %[1]s, etcd starts on its data", doubt, s.Silent)}
 	case s.List == nil && s.Data.Condition == Readable:
 		return Decision{StartOnData, "no endpoint gives a member list; etcd starts on its data"}
 	case s.List == nil && s.Data.Condition == Damaged:
-		return Decision{Wait, "the data cannot be read, and no endpoint gives a member list that tells what they were" + noQuorum}
+		return Decision{Wait, "the data cannot be read, and no endpoint gives a member list that shows whose they were" + noQuorum}
 	case s.List == nil:
 		return Decision{Wait, "there are no data, and no endpoint gives a member list to join" + noQuorum}
 	case s.Data.Condition == Readable:
@@ -120,7 +120,7 @@ func (s Situation) withData() Decision {
 	case s.Cluster == s.List.ClusterID:
 		return Decision{SetAside, fmt.Sprintf("the data are of cluster %x, and this host belongs to cluster %x; they are set aside", s.Data.Cluster, s.List.ClusterID)}
 	default:
-		return Decision{Stop, fmt.Sprintf("the data are of cluster %x, and cluster %x answers: nothing tells which one this host belongs to", s.Data.Cluster, s.List.ClusterID)}
+		return Decision{Stop, fmt.Sprintf("the data are of cluster %x, and cluster %x answers: it is not known which one this host belongs to", s.Data.Cluster, s.List.ClusterID)}
 	}
 }
 

@@ -129,7 +129,7 @@ func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard ma
 	}
 	if damaged != nil {
 		// A member with good data needs none of it.
-		fmt.Fprintf(c.Log, "goes on without what the host remembers: %v\n", damaged)
+		fmt.Fprintf(c.Log, "continues without what the host remembers: %v\n", damaged)
 	}
 	mount, err := isOwnMount("/proc/self/mountinfo", c.DataDirectory)
 	if err != nil {
@@ -141,7 +141,7 @@ func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard ma
 		last.Address = address
 	}
 	if net.ParseIP(last.Address) == nil {
-		return s, last, nil, fmt.Errorf("the address of this host is %q, and must be an IP address: the kubelet tells it once the Node has an InternalIP", last.Address)
+		return s, last, nil, fmt.Errorf("the address of this host is %q, and must be an IP address: the kubelet provides it once the Node has an InternalIP", last.Address)
 	}
 	s.PeerURL = urlOf(last.Address, peerPort)
 	if len(cluster.Endpoints) == 1 {

@@ -317,7 +317,7 @@ func (g *gathering) unread(o *observe.Objects) map[string]string {
 			unread[p.part] = "not all of " + where + " could be read"
 		case g.files[p.part] == 0:
 			unread[p.part] = "there is no " + where
-			g.warnings = append(g.warnings, Warning{FileMissing, "there is no " + where + ": what it would tell is unknown"})
+			g.warnings = append(g.warnings, Warning{FileMissing, "there is no " + where + ": its content is unknown"})
 		}
 	}
 	return unread

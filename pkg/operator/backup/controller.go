@@ -140,7 +140,7 @@ func (c *controller) askAll(ctx context.Context, hosts map[facts.NodeName]string
 				reported[node] = before
 			}
 			if err != nil {
-				klog.FromContext(ctx).V(2).Info("a host does not tell of its backups", "node", node, "reason", err.Error())
+				klog.FromContext(ctx).V(2).Info("a host does not report its backups", "node", node, "reason", err.Error())
 			}
 		})
 	}

@@ -24,7 +24,7 @@ const pace = 5 * time.Second
 type controller struct {
 	*pass.Operator
 	configMaps corev1client.ConfigMapInterface
-	looked     time.Time
+	checked    time.Time
 	// failed is the error of the last update.
 	failed error
 }
@@ -42,12 +42,12 @@ func New(o *pass.Operator, configMaps corev1client.ConfigMapsGetter) pass.Contro
 
 func (c *controller) act(ctx context.Context, p *pass.Pass) (result pass.Result) {
 	now := c.Clock.Now()
-	if next := c.looked.Add(pace); now.Before(next) {
+	if next := c.checked.Add(pace); now.Before(next) {
 		result.Next = next
 		result.Fail(c.failed)
 		return result
 	}
-	c.looked = now
+	c.checked = now
 	c.failed = c.PublishConfigMap(ctx, c.configMaps, explain.ConfigMap, Name, func(existing map[string]string) (map[string]string, error) {
 		return data(p, existing)
 	})

@@ -158,7 +158,7 @@ func (c *controller) lines(p *pass.Pass, wanted *plan) []pass.Line {
 		case isUnfinished(pod):
 			step = fmt.Sprintf("pod %s installs since %s", pod.Name, pod.CreationTimestamp.UTC().Format(time.RFC3339))
 		case hasSucceeded(pod) && running > 0 && running < latest && c.Clock.Since(finishedAt(pod)) >= startLimit:
-			step = fmt.Sprintf("its kubelet has had the manifest since %s, and still tells of the etcd pod of revision %d: restart the kubelet",
+			step = fmt.Sprintf("its kubelet has had the manifest since %s, and still reports the etcd pod of revision %d: restart the kubelet",
 				finishedAt(pod).UTC().Format(time.RFC3339), running)
 		case hasSucceeded(pod):
 			step = "the etcd pod starts since " + finishedAt(pod).UTC().Format(time.RFC3339)

@@ -237,7 +237,7 @@ func TestAnInstallerPodKnowsWhetherTheVoterWasDown(t *testing.T) {
 func TestAKubeletThatTellsOfAFormerPodIsNamed(t *testing.T) {
 	for ago, want := range map[time.Duration]string{
 		time.Minute: "the etcd pod starts since 2026-01-02T03:03:05Z",
-		time.Hour:   "still tells of the etcd pod of revision 1: restart the kubelet",
+		time.Hour:   "still reports the etcd pod of revision 1: restart the kubelet",
 	} {
 		etcd := &operatorv1.Etcd{}
 		etcd.Status.LatestAvailableRevision = 2

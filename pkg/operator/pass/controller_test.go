@@ -234,7 +234,7 @@ func TestNothingThatMayHarmIsWrittenUnlessThePassStillHolds(t *testing.T) {
 		"it does": {change: func(*bench, *facts.Snapshot) {}},
 		"it is too old": {
 			change: func(*bench, *facts.Snapshot) { <-time.After(15*time.Second + time.Nanosecond) },
-			harms:  "looking at the cluster took longer than 15s",
+			harms:  "reading the cluster took longer than 15s",
 		},
 		"it grows too old while objects are read": {
 			change: func(b *bench, _ *facts.Snapshot) {
@@ -243,7 +243,7 @@ func TestNothingThatMayHarmIsWrittenUnlessThePassStillHolds(t *testing.T) {
 					return p
 				}
 			},
-			harms: "looking at the cluster took longer than 15s",
+			harms: "reading the cluster took longer than 15s",
 		},
 		"a member is gone": {
 			change: func(b *bench, s *facts.Snapshot) {

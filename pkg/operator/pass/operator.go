@@ -122,7 +122,7 @@ func (o *Operator) ConfirmObjects(ctx context.Context, p *Pass) (*Pass, error) {
 // CheckAge returns Outdated when a pass is too old for a write that rests on it.
 func (o *Operator) CheckAge(p *Pass) error {
 	if o.Clock.Since(p.Snapshot.ObservedAt) > maxAge {
-		return Outdated("looking at the cluster took longer than " + maxAge.String())
+		return Outdated("reading the cluster took longer than " + maxAge.String())
 	}
 	return nil
 }

@@ -567,7 +567,7 @@ func TestAHostThatWasRestoredAndLostDoesNotServeBesideTheNextOne(t *testing.T) {
 		}
 	}
 	c.startAgain(t, c.hosts[0])
-	c.ends(t, c.hosts[0], "nothing tells which one this host belongs to")
+	c.ends(t, c.hosts[0], "it is not known which one this host belongs to")
 }
 
 // R17.2: the other host has served a restored cluster that this one never heard of.

@@ -245,7 +245,7 @@ func TestAHostWithDataOfAnotherClusterDoesNotChooseOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.startMember(t, d)
-	c.ends(t, d, "nothing tells which one this host belongs to")
+	c.ends(t, d, "it is not known which one this host belongs to")
 
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS()})
 	defer client.Close()

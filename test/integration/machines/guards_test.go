@@ -197,7 +197,7 @@ func TestG13TheReadyGuardOfACutOffVoterLetsNoDrainPass(t *testing.T) {
 	s.silent[a] = true
 	s.settle(guard)
 	s.wantDrained("", b, c)
-	s.wantWait("voter node-a is not healthy", "no healthy vote stands behind the guard on node node-a")
+	s.wantWait("voter node-a is not healthy", "the guard on node node-a, ready or not, protects no healthy voter")
 }
 
 func TestG1DrainsThatWaitForEachOtherEndOnceTheirMembersAreGone(t *testing.T) {
