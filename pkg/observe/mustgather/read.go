@@ -210,7 +210,7 @@ func decode[T any, P interface {
 		var object T
 		err := json.Unmarshal(i.text, &object)
 		name := P(&object).GetNamespace() + "/" + P(&object).GetName()
-		if err == nil && name == "/" {
+		if err == nil && P(&object).GetName() == "" {
 			err = errors.New("an object has no name")
 		}
 		if err != nil {

@@ -108,6 +108,18 @@ func TestWhatCannotBeReadIsUnknownAndNamed(t *testing.T) {
 	}
 }
 
+// Decisions take the empty name for no Node at all.
+func TestANodeWithoutANameIsNotTaken(t *testing.T) {
+	for _, metadata := range []string{`{}`, `{"namespace":"default"}`} {
+		g := gather(t, func(files map[string]string) {
+			files[nodeA] = `{"apiVersion":"v1","kind":"Node","metadata":` + metadata + `}`
+		})
+		if o := g.Objects; len(o.Nodes.Items)+len(o.OtherNodes.Items) != 2 || o.Nodes.Complete != facts.Unknown || !names(g, nodeA) {
+			t.Errorf("%s: %d and %d Nodes, complete %s; warnings %v", metadata, len(o.Nodes.Items), len(o.OtherNodes.Items), o.Nodes.Complete, g.Warnings)
+		}
+	}
+}
+
 func TestHoweverObjectsAreWrittenTheyTellTheSame(t *testing.T) {
 	want := factstest.New()
 	kind := regexp.MustCompile(`(?m)^kind: PodList\n`)
