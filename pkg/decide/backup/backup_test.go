@@ -314,7 +314,7 @@ func TestWhichHostMakesARequestedBackup(t *testing.T) {
 		"not a learner":                           {[]factstest.Edit{factstest.Member(b, func(m *facts.Member) { m.Learner = true })}, c},
 		"not one that has not started":            {[]factstest.Edit{factstest.Member(a, func(m *facts.Member) { m.Started = false }), factstest.Unhealthy(a, 0), factstest.Unhealthy(b, 0), factstest.Unhealthy(c, 0)}, b},
 		"not one whose kubelet is away":           {[]factstest.Edit{factstest.Node(b, func(n *facts.Node) { n.Ready = facts.False })}, c},
-		"not one whose Node was not read":         {[]factstest.Edit{factstest.Node(b, func(n *facts.Node) { n.Present = facts.Unknown })}, c},
+		"not one whose Node was not read":         {[]factstest.Edit{factstest.Facts(func(s *facts.Snapshot) { s.Nodes = slices.Delete(s.Nodes, 1, 2) })}, c},
 		"one that is unhealthy, with mark":        {[]factstest.Edit{factstest.Unhealthy(a, 0), factstest.Unhealthy(b, 0), factstest.Unhealthy(c, 0)}, a},
 	} {
 		s := factstest.New(test.edits...)

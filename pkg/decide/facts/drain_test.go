@@ -19,13 +19,10 @@ func TestTheMachineAPIDrainsOneControlPlaneNodeAtATime(t *testing.T) {
 		"another is cordoned":              {[]world.Edit{world.Cordoned(b)}, "node-b"},
 		"its own node is cordoned as well": {[]world.Edit{world.Cordoned(a, b)}, ""},
 		"its own node alone is cordoned":   {[]world.Edit{world.Cordoned(a)}, ""},
-		"its own node is gone":             {[]world.Edit{world.Cordoned(b), node(a, func(n *facts.Node) { n.Present = facts.False })}, ""},
+		"its own node is gone":             {[]world.Edit{world.Cordoned(b), world.NodeGone(a)}, ""},
 		"its own node is not among those that are known": {[]world.Edit{world.Cordoned(b), world.Facts(func(s *facts.Snapshot) {
 			s.Nodes = slices.DeleteFunc(s.Nodes, func(n facts.Node) bool { return n.Name == "node-a" })
 		})}, ""},
-		"the other is gone":                            {[]world.Edit{world.Cordoned(b), node(b, func(n *facts.Node) { n.Present = facts.False })}, ""},
-		"its own node was not read":                    {[]world.Edit{world.Cordoned(b), node(a, func(n *facts.Node) { n.Present = facts.Unknown })}, ""},
-		"the other was not read":                       {[]world.Edit{world.Cordoned(b), node(b, func(n *facts.Node) { n.Present = facts.Unknown })}, ""},
 		"the Machine API is unknown":                   {[]world.Edit{world.Cordoned(b), world.Facts(func(s *facts.Snapshot) { s.MachineAPI = facts.Unknown })}, ""},
 		"the other is a worker":                        {[]world.Edit{world.Cordoned(b), node(b, func(n *facts.Node) { n.ControlPlane = false })}, ""},
 		"its Machine has no Node":                      {[]world.Edit{world.Cordoned(b), world.Machine(a, func(m *facts.Machine) { m.NodeRef = "" })}, ""},

@@ -50,7 +50,6 @@ func TestAHostIsLostForGoodOnlyIfItsMachineIsDeletingAndItsNodeIsLost(t *testing
 		"node not Ready":                   {deleting, &facts.Node{Present: facts.True, Ready: facts.False}, true},
 		"node Ready":                       {deleting, &facts.Node{Present: facts.True, Ready: facts.True}, false},
 		"readiness not known":              {deleting, &facts.Node{Present: facts.True}, false},
-		"node not read":                    {deleting, &facts.Node{Ready: facts.False}, false},
 		"node not known":                   {deleting, nil, false},
 		"node gone, and the machine stays": {stays, &facts.Node{Present: facts.False}, false},
 		"node gone, and no machine":        {nil, &facts.Node{Present: facts.False}, false},

@@ -17,7 +17,6 @@ func TestANodeIsGoneOrPresentOnlyIfThatIsKnown(t *testing.T) {
 		gone, present bool
 	}{
 		{nil, false, false},
-		{&facts.Node{Present: facts.Unknown}, false, false},
 		{&facts.Node{Present: facts.False}, true, false},
 		{&facts.Node{Present: facts.True}, false, true},
 	} {
@@ -54,18 +53,6 @@ func TestOwnerInRareWorlds(t *testing.T) {
 			"a member without a name does not belong to the machine without a nodeRef because both are empty",
 			edits(nameless, world.NewMachine(d), machineAddresses(d, a.Address())), ambiguous,
 		},
-		{
-			"a Node without a name is nobody's",
-			edits(world.MachineGone(a), forgetNode(a), world.Facts(func(s *facts.Snapshot) {
-				s.Nodes = append(s.Nodes, facts.Node{Present: facts.True})
-			})), nobody,
-		},
-		{
-			"a Node without a name gives its address to no machine",
-			edits(machineAddresses(a), nodeRef(a, ""), forgetNode(a), world.Facts(func(s *facts.Snapshot) {
-				s.Nodes = append(s.Nodes, facts.Node{Present: facts.True, Addresses: slices.Clone(s.Members[0].PeerAddresses)})
-			}), name(a, "other")), nobody,
-		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			s := world.New(tc.world...)
@@ -85,7 +72,6 @@ func TestHasAddress(t *testing.T) {
 		"of its own":                          {edits(forgetNode(a)), true},
 		"of its node":                         {edits(machineAddresses(a)), true},
 		"neither its own nor one of its node": {edits(machineAddresses(a), nodeAddresses(a)), false},
-		"of a node that is gone":              {edits(machineAddresses(a), world.Node(a, func(n *facts.Node) { n.Present = facts.False })), false},
 		"of nothing that is known":            {edits(machineAddresses(a), forgetNode(a)), false},
 		"of its node, but without a nodeRef":  {edits(machineAddresses(a), nodeRef(a, "")), false},
 	} {

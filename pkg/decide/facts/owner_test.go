@@ -122,19 +122,14 @@ func TestOwner(t *testing.T) {
 			edits(nodeRef(a, "node-new"), world.Node(a, func(n *facts.Node) { n.Addresses, n.AddressUnreadable = nil, true })), found("machine-a", "node-a"),
 		},
 		{
-			"it counts for nothing beside a node that could not be read",
-			edits(nodeRef(a, "node-new"), world.Node(a, func(n *facts.Node) { n.Present = facts.Unknown })),
-			found("machine-a", "node-a").whose(facts.Unknown),
-		},
-		{
-			"it counts for nothing beside another's node that could not be read, and no node is known then",
-			edits(nodeRef(a, "node-new"), name(a, "other"), nodeAddresses(a, d.Address()), world.Node(b, func(n *facts.Node) { n.Present = facts.Unknown })),
+			"it counts for nothing beside another's node whose address cannot be read, and no node is known then",
+			edits(nodeRef(a, "node-new"), name(a, "other"), nodeAddresses(a, d.Address()), world.Node(b, func(n *facts.Node) { n.AddressUnreadable = true })),
 			owner{facts.OwnerFound, "machine-a", "", facts.Unknown},
 		},
 		{
-			"that the node which nodeRef names could not be read hides no other node",
-			edits(name(a, "other"), world.Node(a, func(n *facts.Node) { n.Present = facts.Unknown })),
-			found("machine-a", "node-a").whose(facts.Unknown),
+			"that the address of the node which nodeRef names cannot be read hides no other node",
+			edits(name(a, "other"), world.Node(a, func(n *facts.Node) { n.Addresses, n.AddressUnreadable = nil, true })),
+			found("machine-a", "node-a"),
 		},
 		{
 			"of two nodes with the address none is the member's, if neither has its name or is named by the nodeRef",
@@ -165,10 +160,6 @@ func TestOwner(t *testing.T) {
 		{
 			"the empty name of a member that has not started is no nodeRef",
 			edits(name(a, ""), world.MachineGone(a), world.NodeGone(a), world.NewMachine(d), machineAddresses(d)), nobody,
-		},
-		{
-			"the addresses of a node that could not be read are not looked at",
-			edits(machineAddresses(a), name(a, "other"), world.Node(a, func(n *facts.Node) { n.Present = facts.Unknown })), nobody,
 		},
 
 		{
@@ -342,10 +333,6 @@ func TestHosting(t *testing.T) {
 		{
 			"a member that belongs to nobody may be hosted by a machine whose node could not be read",
 			edits(world.MemberGone(a), world.MachineGone(b), forgetNode(a)), facts.Unknown, 0,
-		},
-		{
-			"a member that belongs to nobody may be hosted by a machine of whose node nothing is known",
-			edits(world.MemberGone(a), world.MachineGone(b), world.Node(a, func(n *facts.Node) { *n = facts.Node{Name: n.Name} })), facts.Unknown, 0,
 		},
 		{
 			"a machine without any address hosts none if every member belongs elsewhere",

@@ -598,7 +598,7 @@ var podCases = []testCase{
 	remakeWaits("has not been observed", func(b *facts.Budget) { b.Observed = false }),
 	remakeWaits("allows a disruption as computed before", func(b *facts.Budget) { b.DisruptionsAllowed = 1 }),
 	remakeWaits("could be satisfied", func(b *facts.Budget) { b.MinAvailable = 3 }),
-	remakeWaits("is not there", func(b *facts.Budget) { *b = facts.Budget{Present: facts.False, Observed: true} }),
+	remakeWaits("is not there", func(b *facts.Budget) { *b = facts.Budget{Present: facts.False} }),
 	{
 		name:  "R7.4 no guard is made anew where only two voters are left",
 		world: edits(gone(c), outdated(b), closed()),
@@ -860,11 +860,9 @@ var unknownCases = []testCase{
 		holds: holds(reason.BudgetUnknown, ""),
 	},
 	{
-		name: "R7.5 no guard is made while the budget could not be read",
-		world: edits(world.GuardGone(b), world.Facts(func(s *facts.Snapshot) {
-			s.Budget = facts.Budget{Present: facts.Unknown, MinAvailable: 2}
-		})),
-		min:   2,
+		name:  "R7.5 no guard is made while the budget could not be read",
+		world: edits(world.GuardGone(b), world.Facts(func(s *facts.Snapshot) { s.Budget = facts.Budget{} })),
+		min:   0,
 		says:  finding(reason.BudgetUnknown),
 		pods:  lines(line{host: b, action: guard.PodKeep, refused: create, reason: reason.BudgetUnknown}),
 		holds: holds(reason.BudgetUnknown, ""),

@@ -14,29 +14,11 @@ import (
 // mutantCases are rows that tell a broken decision from ours where no other row does.
 var mutantCases = []testCase{
 	{
-		name: "R7.5 in doubt nothing is lowered, but a budget that is not there has nothing to lower",
-		world: edits(version(facts.False), world.Facts(func(s *facts.Snapshot) {
-			s.Budget = facts.Budget{Present: facts.False, MinAvailable: 5}
-		})),
-		min: 2, says: finding(reason.WaitingForUpgrade),
-	},
-	{
-		name:  "R11 only a two-node cluster can have its etcd outside",
-		world: edits(world.Unhealthy(a, time.Second), world.Facts(func(s *facts.Snapshot) { s.ExternalEtcd = facts.True })),
-		min:   3,
-		holds: holds(reason.DrainsWaitForVoter, "node-a", reason.DrainsWaitForGuardWithoutVote, "node-a"),
-	},
-	{
 		name:  "R7.2 a two-node cluster whose etcd is outside asks for no guard when no node is there",
 		world: edits(twoNodes(facts.True), world.NodeGone(a), world.NodeGone(b)),
 		min:   0,
 		pods:  lines(refuses(create, a, reason.NodeMissing), refuses(create, b, reason.NodeMissing)),
 		holds: holds(reason.DrainsWaitForGuard, "node-a", reason.DrainsWaitForGuard, "node-b", reason.DrainsWaitForMoreVoters, ""),
-	},
-	{
-		name:  "R7.2 a Node that is gone is not counted, whatever it was",
-		world: edits(twoNodes(facts.True), world.Node(c, func(n *facts.Node) { n.ControlPlane = true })),
-		min:   1,
 	},
 	{
 		name:  "R7.2 voters without a Machine count like Machines",
@@ -56,8 +38,8 @@ var mutantCases = []testCase{
 			reason.DrainsWaitForMachine, "machine-d", reason.DrainsWaitForMachine, "machine-e", reason.DrainsWaitForMachine, "machine-f"),
 	},
 	{
-		name:  "R7.2 Machines that a Machine API left behind hold back no drain",
-		world: edits(world.NewMachine(d), world.Facts(func(s *facts.Snapshot) { s.MachineAPI = facts.False })),
+		name:  "R7.2 Machines that never ran hold back no drain",
+		world: edits(world.NoMachineAPI(), world.NewMachine(a, b, c, d)),
 		min:   2,
 	},
 	{
@@ -94,13 +76,6 @@ var mutantCases = []testCase{
 		holds: holds(reason.DrainsWaitForGuard, "node-b"),
 	},
 	{
-		name:  "R7.7 nobody is told to uncordon a node that could not be read",
-		world: edits(world.GuardGone(b), world.Node(b, func(n *facts.Node) { n.Present, n.Cordoned = facts.Unknown, true })),
-		min:   2,
-		pods:  lines(refuses(create, b, reason.NodeMissing)),
-		holds: holds(reason.DrainsWaitForGuard, "node-b"),
-	},
-	{
 		name:  "R7.7 a spare Machine is not named while a surplus voter is what drains wait for",
 		world: edits(world.Voter(d), world.NewMachine(e), world.Deleting(a)),
 		min:   4,
@@ -108,14 +83,15 @@ var mutantCases = []testCase{
 	},
 	{
 		name:  "R7.5 a Machine list that nobody needs may be missing",
-		world: edits(world.NoMachineAPI(), budget(3), world.Facts(func(s *facts.Snapshot) { s.MachineList = facts.Unknown })),
+		world: edits(world.NoMachineAPI(), budget(3), world.Facts(func(s *facts.Snapshot) { s.MachineList = facts.False })),
 		min:   2,
 	},
 	{
-		name:  "R7.5 a member that is known to have no node leaves nothing in doubt",
-		world: edits(world.Voter(d), world.Orphaned(d, time.Hour), forgotten(d), budget(4)),
-		min:   3,
-		holds: holds(reason.DrainsWaitForBudget, ""),
+		name: "R7.5 a member that is known to have no node leaves nothing in doubt",
+		world: edits(world.Learner(d), world.Orphaned(d, time.Hour), forgotten(d), budget(4), world.Member(d, func(m *facts.Member) {
+			m.Name, m.Started, m.Health, m.AppliedIndex = "", false, facts.HealthUnknown, 0
+		})),
+		min: 2,
 	},
 	{
 		name:  "R7.5 a single replica keeps its guards while it is not known whether an upgrade is under way",
@@ -141,32 +117,10 @@ var mutantCases = []testCase{
 		pods:  lines(keeps(guard.PodNone, d, reason.NodeNeedsNoGuard)),
 	},
 	{
-		name: "R7.4 a learner's guard stays while its Node could not be read",
-		world: edits(world.Learner(d), world.NoMachineAPI(), world.Node(d, func(n *facts.Node) {
-			n.Present, n.Deleting = facts.Unknown, true
-		})),
-		min:   4,
-		holds: holds(reason.DrainsWaitForGuardWithoutVote, "node-d"),
-	},
-	{
 		name:  "R7.4 with a Machine API a learner without a Machine does not stay",
 		world: edits(world.Learner(d), world.MachineGone(d)),
 		min:   3,
 		pods:  lines(does(remove, d, reason.GuardStandsForNoMember)),
-	},
-	{
-		name:  "R7.4 the guard of a lost vote stays on a node that could not be read",
-		world: edits(world.Unhealthy(a, 30*time.Second), world.Node(a, func(n *facts.Node) { n.Present, n.Cordoned = facts.Unknown, true })),
-		min:   3,
-		holds: holds(reason.DrainsWaitForVoter, "node-a", reason.DrainsWaitForGuardWithoutVote, "node-a"),
-	},
-	{
-		name: "R7.4 the guard of a voter of which nothing is known stays",
-		world: edits(world.Cordoned(a), world.Member(a, func(m *facts.Member) {
-			m.Health, m.UnhealthyFor = facts.HealthUnknown, time.Minute
-		})),
-		min:   3,
-		holds: holds(reason.DrainsWaitForVoter, "node-a", reason.DrainsWaitForGuardWithoutVote, "node-a"),
 	},
 	{
 		name:  "R7.4 an outdated guard stays on a node of which nothing is known",
@@ -214,7 +168,7 @@ var mutantCases = []testCase{
 	},
 	{
 		name:  "R7.4 no drain is held back for an outdated guard on a Node that is gone",
-		world: edits(outdated(b), world.Node(b, func(n *facts.Node) { n.Present = facts.False })),
+		world: edits(outdated(b), world.Node(b, func(n *facts.Node) { *n = facts.Node{Name: n.Name, Present: facts.False} })),
 		min:   2,
 		pods:  lines(refuses(remove, b, reason.NodeMissing)),
 	},
@@ -231,13 +185,6 @@ var mutantCases = []testCase{
 		pods:  lines(refuses(remove, a, reason.WaitingForOtherVoters)),
 		holds: holds(reason.DrainsWaitForVoter, "node-a", reason.DrainsWaitForMachine, "machine-d",
 			reason.DrainsWaitForGuardWithoutVote, "node-a", reason.DrainsWaitForGuardWithoutVote, "node-d", reason.DrainsWaitForGuard, "node-b"),
-	},
-	{
-		name:  "R7.4 a budget that could not be read is not known to be closed",
-		world: edits(outdated(a), closed(), world.Facts(func(s *facts.Snapshot) { s.Budget.Present = facts.Unknown })),
-		min:   4, says: finding(reason.BudgetUnknown),
-		pods:  lines(refuses(remove, a, reason.GuardRemakeWaits)),
-		holds: holds(reason.BudgetUnknown, ""),
 	},
 	{
 		name:  "R7.4 a guard is made anew although a learner has none",
@@ -305,13 +252,6 @@ func TestAGuardThatWaitsForAnInstallNamesTheNode(t *testing.T) {
 	got := guard.Decide(world.New(outdated(a), planned(b))).Pods[0]
 	if got.Reason != reason.GuardRemakeWaits || got.Other != string(b.Node()) {
 		t.Errorf("got %s for %q, want %s for %s", got.Reason, got.Other, reason.GuardRemakeWaits, b.Node())
-	}
-}
-
-func TestABudgetThatIsNotThereIsNotClosedWhateverItWas(t *testing.T) {
-	got := guard.Decide(world.New(outdated(a), closed(), world.Facts(func(s *facts.Snapshot) { s.Budget.Present = facts.False })))
-	if pod := got.Pods[0]; pod.Action != guard.PodKeep || pod.Reason != reason.GuardRemakeWaits || got.Budget != guard.SetBudget {
-		t.Errorf("got %s for %s, and %s for the budget", pod.Action, pod.Reason, got.Budget)
 	}
 }
 

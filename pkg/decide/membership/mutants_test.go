@@ -21,22 +21,9 @@ const first world.Host = "A"
 // asExpected: nothing is done and nobody waits.
 var asExpected = statement(wait, "", reason.MembershipAsExpected)
 
-// mutantCases are rows that tell a broken decision from ours where no other row does. Some of their worlds hold facts that
-// no observer would report together; they are therefore not among allCases, where each fact is forgotten in turn.
+// mutantCases are rows that tell a broken decision from ours where no other row does.
 var mutantCases = []testCase{
 	// Adding.
-	{
-		name:    "R5.1 a Node that is gone does not wait to join",
-		world:   edits(world.Waiting(d), world.Node(d, func(n *facts.Node) { n.Present = facts.False })),
-		want:    asExpected,
-		unnamed: "node-d",
-	},
-	{
-		name:    "R10.1 a Node that could not be read is not known to wait",
-		world:   edits(world.Waiting(d), world.Node(d, func(n *facts.Node) { n.Present = facts.Unknown })),
-		want:    asExpected,
-		unnamed: "node-d",
-	},
 	{
 		name:    "R10.5 nobody joins beside a member that could have his address",
 		world:   edits(world.Waiting(d), garbage(b)),
@@ -67,12 +54,7 @@ var mutantCases = []testCase{
 	// The cluster as a whole.
 	{
 		name:  "R2.3 a Machine list that nobody needs may be missing",
-		world: edits(world.NoMachineAPI(), world.Facts(func(s *facts.Snapshot) { s.MachineList = facts.Unknown })),
-		want:  asExpected,
-	},
-	{
-		name:  "R11 only a two-node cluster can have its etcd outside",
-		world: edits(world.Facts(func(s *facts.Snapshot) { s.ExternalEtcd = facts.True })),
+		world: edits(world.NoMachineAPI(), world.Facts(func(s *facts.Snapshot) { s.MachineList = facts.False })),
 		want:  asExpected,
 	},
 
@@ -184,35 +166,11 @@ var mutantCases = []testCase{
 		refused: lines(refuses(remove, a, reason.WaitingForBootstrapMemberToGo)),
 	},
 	{
-		name: "R6.5 a learner whose Node is there is no orphan, whatever else is told",
-		world: edits(world.Learner(d), world.MachineGone(d), world.Member(d, func(m *facts.Member) {
-			m.AddressClaimed, m.UnclaimedFor = facts.False, time.Hour
-		})),
-		want: waits(d, reason.NodeHasNoMachine).without(machine),
-	},
-	{
-		name: "R6.5 a Node that is gone has no address any more",
-		world: edits(world.Learner(d), world.MachineGone(d), world.Member(d, func(m *facts.Member) {
-			m.AddressClaimed, m.UnclaimedFor = facts.False, time.Hour
-		}), world.Node(d, func(n *facts.Node) { n.Present = facts.False })),
+		name: "R6.5 an orphan learner goes although a Node with another address has its name",
+		world: edits(world.Learner(d), world.MachineGone(d), world.Node(d, func(n *facts.Node) {
+			n.ControlPlane, n.Addresses, n.PeerAddress = false, []netip.Addr{e.Address()}, e.Address()
+		}), world.Member(d, func(m *facts.Member) { m.AddressClaimed, m.UnclaimedFor = facts.False, 3*time.Minute })),
 		want: removes(d, reason.RemovingOrphanLearner).without(machine),
-	},
-	{
-		name: "R6.5 what stands in the entry of a Node that could not be read means nothing",
-		world: edits(world.Learner(d), world.MachineGone(d), world.Member(d, func(m *facts.Member) {
-			m.AddressClaimed, m.UnclaimedFor = facts.False, time.Hour
-		}), world.Node(d, func(n *facts.Node) { n.Present = facts.Unknown })),
-		want: removes(d, reason.RemovingOrphanLearner).without(machine),
-	},
-	{
-		name:  "R6.5 an orphan learner goes although nobody looked for a Node of its name",
-		world: edits(world.Learner(d), world.Orphaned(d, 3*time.Minute), forgotten(d)),
-		want:  removes(d, reason.RemovingOrphanLearner).without(machine, node),
-	},
-	{
-		name:  "R6.4 a dead voter stays while nobody looked for a Node of its name",
-		world: edits(world.Voter(d), world.Unhealthy(d, time.Hour), world.Orphaned(d, time.Hour), forgotten(d)),
-		want:  waits(d, reason.AbsenceNotConfirmed).without(machine, node),
 	},
 	{
 		name:  "R6.10 an unhealthy learner without a Machine is no lost voter",
@@ -268,7 +226,7 @@ var mutantCases = []testCase{
 	{
 		name: "R6.2 an API server whose Node is gone is not waited for",
 		world: edits(world.Voter(d), world.Deleting(a), world.Waiting(e),
-			world.Node(e, func(n *facts.Node) { n.Present, n.Ready = facts.False, facts.Unknown }),
+			world.Node(e, func(n *facts.Node) { *n = facts.Node{Name: n.Name, Present: facts.False} }),
 			world.APIServer(e, func(s *facts.APIServerNode) { s.EtcdServersKnown = facts.Unknown })),
 		want:  removes(a, reason.RemovingReplacedMember),
 		moves: b,

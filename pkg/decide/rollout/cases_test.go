@@ -750,7 +750,7 @@ var budgetCases = []testCase{
 		fact(func(s *facts.Snapshot) { s.Budget.DisruptionsAllowed = 0 })),
 	budget("that keeps all guards but no more", false, fact(func(s *facts.Snapshot) { s.Budget.MinAvailable, s.Budget.DisruptionsAllowed = 3, 0 })),
 	budget("missing", false, fact(func(s *facts.Snapshot) { s.Budget = facts.Budget{Present: facts.False} })),
-	budget("that could not be read", false, closed(), fact(func(s *facts.Snapshot) { s.Budget.Present = facts.Unknown })),
+	budget("that could not be read", false, fact(func(s *facts.Snapshot) { s.Budget = facts.Budget{} })),
 }
 
 // topologyCases: SingleReplica has no gate; two nodes before the hand-over, and the unsafe override, ask all voters.

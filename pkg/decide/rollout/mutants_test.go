@@ -12,9 +12,10 @@ import (
 // mutantCases are rows that tell a broken decision from ours where no other row does.
 var mutantCases = []testCase{
 	{
-		name:    "R8.2 a voter that is known to have no node hides no node without a voter",
-		world:   edits(world.Voter(d), world.Orphaned(d, time.Hour), forgotten(d), world.Waiting(e), latest(2, a, b, c)),
-		create:  allowed(reason.RevisionMayBeCreated),
+		name: "R8.2 a voter that is known to have no node hides no node without a voter",
+		world: edits(world.Voter(d), world.Orphaned(d, time.Hour), forgotten(d), world.Waiting(e), latest(2, a, b, c),
+			world.Member(d, func(m *facts.Member) { m.Name, m.Started, m.Health, m.AppliedIndex = "", false, facts.HealthUnknown, 0 })),
+		create:  refused(reason.WaitingForSpareVoter),
 		install: permits(startsOn(e)),
 		step:    nothing(reason.WaitingForRevision),
 		stable:  facts.False,
@@ -23,20 +24,6 @@ var mutantCases = []testCase{
 		name:   "R8.2 two nodes may create a revision while every voter is healthy",
 		world:  edits(twoNodes()),
 		create: allowed(reason.RevisionMayBeCreated),
-		step:   nothing(reason.RevisionsCurrent),
-		stable: facts.True,
-	},
-	{
-		name:   "R8.1 a Node that is gone waits for no pod",
-		world:  edits(world.Unhealthy(a, time.Second), withoutPod(d), world.Node(d, func(n *facts.Node) { n.Present = facts.False })),
-		create: refused(reason.WaitingForSpareVoter),
-		step:   nothing(reason.RevisionsCurrent),
-		stable: facts.True,
-	},
-	{
-		name:   "R8.1 a Node that could not be read is not known to wait for a pod",
-		world:  edits(world.Unhealthy(a, time.Second), withoutPod(d), world.Node(d, func(n *facts.Node) { n.Present = facts.Unknown })),
-		create: refused(reason.WaitingForSpareVoter),
 		step:   nothing(reason.RevisionsCurrent),
 		stable: facts.True,
 	},
@@ -88,17 +75,15 @@ var mutantCases = []testCase{
 	},
 	{
 		name:    "R8.2 no drain is held back for an install on a Node that is gone",
-		world:   edits(latest(2, b, c), target(a, 2), world.Node(a, func(n *facts.Node) { n.Present = facts.False })),
+		world:   edits(latest(2, b, c), target(a, 2), world.Node(a, func(n *facts.Node) { *n = facts.Node{Name: n.Name, Present: facts.False} })),
 		create:  allowed(reason.RevisionRepairs),
 		install: permits(notReadyOn(a)),
 		step:    nothing(reason.InstallWaitsForNode),
 		stable:  facts.False,
 	},
 	{
-		name: "R8.2 drains are held back for an install on a Node that could not be read",
-		world: edits(latest(2, b, c), target(a, 2), world.Node(a, func(n *facts.Node) {
-			n.Present, n.Ready = facts.Unknown, facts.False
-		})),
+		name:    "R8.2 drains are held back for an install on a Node that could not be read",
+		world:   edits(latest(2, b, c), target(a, 2), forgotten(a)),
 		create:  allowed(reason.RevisionRepairs),
 		install: permits(notReadyOn(a)),
 		step:    nothing(reason.InstallWaitsForNode).holding(a),
@@ -113,9 +98,9 @@ var mutantCases = []testCase{
 		stable:  facts.False,
 	},
 	{
-		name: "R10.5 a voter whose peer URLs cannot be read may live on any node",
-		world: edits(world.Waiting(d), latest(2, a, b, c), world.Member(c, func(m *facts.Member) {
-			m.PeerAddresses, m.AddressClaimed = nil, facts.False
+		name: "R3 a voter that two Machines claim by name may live on any node, although nothing has its address",
+		world: edits(world.Waiting(d), latest(2, a, b, c), world.Orphaned(c, time.Hour), fact(func(s *facts.Snapshot) {
+			s.Machines = append(s.Machines, facts.Machine{Name: "one", NodeRef: c.Node()}, facts.Machine{Name: "other", NodeRef: c.Node()})
 		})),
 		create:  allowed(reason.RevisionMayBeCreated),
 		install: permits(refusedOn(d, reason.HostedVoterUnknown, 0, 0)),

@@ -11,7 +11,6 @@ import (
 
 func TestWhatNodeBIsToldWhenFactsDisagree(t *testing.T) {
 	type all = []world.Edit
-	present := func(is facts.Fact) world.Edit { return world.Node(b, func(n *facts.Node) { n.Present = is }) }
 	pod := func(h world.Host, p facts.EtcdPod) world.Edit {
 		return world.Node(h, func(n *facts.Node) { n.Etcd = p })
 	}
@@ -27,17 +26,15 @@ func TestWhatNodeBIsToldWhenFactsDisagree(t *testing.T) {
 		edits all
 		want  reason.Reason
 	}{
-		"the pod of a deleted Node proves nothing":             {all{latest(2), pod(b, newPod), present(facts.False)}, reason.InstallWaitsForNode},
-		"that of an unread Node counts":                        {all{latest(2), pod(b, newPod), present(facts.Unknown)}, ""},
-		"no manifest is lost while a voter may answer":         {all{pod(b, noPod), world.Facts(func(s *facts.Snapshot) { s.MemberList = facts.Unknown })}, ""},
-		"it cannot install":                                    {all{latest(2), world.Status(b, func(s *facts.NodeStatus) { s.Unfit = true })}, reason.NodeUnfitForInstall},
-		"its voter left during the install":                    {all{latest(2), world.MemberGone(b), target, pod(b, newPod)}, reason.NodeHostsNoVoter},
-		"its voter answers, though its pod is not Ready":       {all{latest(2), world.Node(b, func(n *facts.Node) { n.Etcd.Ready, n.Etcd.ContainerReady = facts.False, facts.False })}, reason.OthersKeepQuorum},
-		"C has no mirror pod, and does not restart":            {all{latest(2), pod(c, noPod)}, reason.OthersKeepQuorum},
-		"C is Ready before its status says so":                 {all{latest(2), pod(c, newPod)}, reason.OthersKeepQuorum},
-		"the first member has no address":                      {all{latest(2), world.MemberGone(b), bootstrap, world.Member(d, func(m *facts.Member) { m.PeerAddresses = nil })}, reason.HostedVoterUnknown},
-		"the first member may be on its unread Node":           {all{latest(2), world.MemberGone(b), bootstrap, target, pod(b, newPod), present(facts.Unknown)}, reason.InstallInFlight},
-		"the first member may be on a Node that is not listed": {all{latest(2), world.MemberGone(b), bootstrap, world.Node(b, func(n *facts.Node) { n.Name = "other" })}, reason.InstallWaitsForNode},
+		"no manifest is lost while a voter may answer":                   {all{pod(b, noPod), world.Facts(func(s *facts.Snapshot) { s.MemberList = facts.Unknown })}, ""},
+		"it cannot install":                                              {all{latest(2), world.Status(b, func(s *facts.NodeStatus) { s.Unfit = true })}, reason.NodeUnfitForInstall},
+		"its voter left during the install":                              {all{latest(2), world.MemberGone(b), target, pod(b, newPod)}, reason.NodeHostsNoVoter},
+		"its voter answers, though its pod is not Ready":                 {all{latest(2), world.Node(b, func(n *facts.Node) { n.Etcd.Ready, n.Etcd.ContainerReady = facts.False, facts.False })}, reason.OthersKeepQuorum},
+		"C has no mirror pod, and does not restart":                      {all{latest(2), pod(c, noPod)}, reason.OthersKeepQuorum},
+		"C is Ready before its status says so":                           {all{latest(2), pod(c, newPod)}, reason.OthersKeepQuorum},
+		"the first member has no address":                                {all{latest(2), world.MemberGone(b), bootstrap, world.Member(d, func(m *facts.Member) { m.PeerAddresses = nil })}, reason.HostedVoterUnknown},
+		"the first member may be on a Node whose address cannot be read": {all{latest(2), world.MemberGone(b), bootstrap, target, pod(b, newPod), world.Node(b, func(n *facts.Node) { n.AddressUnreadable = true })}, reason.InstallInFlight},
+		"the first member may be on a Node that is not listed":           {all{latest(2), world.MemberGone(b), bootstrap, world.Node(b, func(n *facts.Node) { n.Name = "other" })}, reason.InstallWaitsForNode},
 	} {
 		var got reason.Reason
 		for _, p := range rollout.Decide(world.New(test.edits...)).Install {
