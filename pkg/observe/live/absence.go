@@ -84,7 +84,8 @@ func (l *observation) readMissingNodes(ctx context.Context) {
 }
 
 // readOthers asks for all Nodes, and all Machines where a Machine API works, if a member has an address that nobody of the
-// control plane has (rules R6.4, R6.5). Of their answers it keeps who has such an address.
+// control plane has (rules R6.4, R6.5). Of their answers it keeps who has such an address. It also keeps each Node whose read by
+// name failed: one that a complete list lacks counts as gone.
 func (l *observation) readOthers(ctx context.Context) {
 	seen, _ := observe.Snapshot(l.pass(), observe.ElapsedMemory())
 	unclaimed := map[netip.Addr]bool{}
@@ -99,8 +100,13 @@ func (l *observation) readOthers(ctx context.Context) {
 	if len(unclaimed) == 0 || !l.Objects.Nodes.Complete.Holds() || machinesMatter && !(seen.MachineAPI.Holds() && seen.MachineList.Holds()) {
 		return
 	}
+	unread := slices.DeleteFunc(observe.NamedNodes(l.Objects, l.Etcd), func(name facts.NodeName) bool {
+		return slices.ContainsFunc(seen.Nodes, func(n facts.Node) bool { return n.Name == name })
+	})
 	nodes, complete, err := readAll(ctx, l.Kubernetes.CoreV1().Nodes(), func(list *corev1.NodeList) []corev1.Node {
-		return having(unclaimed, list.Items, func(n *corev1.Node) []corev1.NodeAddress { return n.Status.Addresses })
+		return slices.DeleteFunc(list.Items, func(n corev1.Node) bool {
+			return !hasAny(unclaimed, n.Status.Addresses) && !slices.Contains(unread, facts.NodeName(n.Name))
+		})
 	})
 	l.Objects.OtherNodes.Complete = complete
 	for _, node := range nodes {
@@ -115,7 +121,7 @@ func (l *observation) readOthers(ctx context.Context) {
 		return
 	}
 	machines, complete, err := readAll(ctx, l.OpenShiftMachine.MachineV1beta1().Machines(machineNamespace), func(list *machinev1beta1.MachineList) []machinev1beta1.Machine {
-		return having(unclaimed, list.Items, func(m *machinev1beta1.Machine) []corev1.NodeAddress { return m.Status.Addresses })
+		return slices.DeleteFunc(list.Items, func(m machinev1beta1.Machine) bool { return !hasAny(unclaimed, m.Status.Addresses) })
 	})
 	l.Objects.OtherMachines = observe.List[machinev1beta1.Machine]{Complete: complete, Items: machines}
 	if err != nil {
@@ -152,19 +158,13 @@ func readPage[L listMeta](ctx context.Context, from lister[L], options metav1.Li
 	return from.List(ctx, options)
 }
 
-// having returns the objects that have one of addresses, or one that cannot be read.
-func having[T any](addresses map[netip.Addr]bool, items []T, of func(*T) []corev1.NodeAddress) []T {
-	var matching []T
-	for i := range items {
-		if slices.ContainsFunc(of(&items[i]), func(a corev1.NodeAddress) bool {
-			if a.Type != corev1.NodeInternalIP {
-				return false
-			}
-			addr, err := facts.ParseAddress("", "", a.Address)
-			return err != nil || addresses[addr]
-		}) {
-			matching = append(matching, items[i])
+// hasAny reports whether an object has one of addresses, or one that cannot be read.
+func hasAny(addresses map[netip.Addr]bool, of []corev1.NodeAddress) bool {
+	return slices.ContainsFunc(of, func(a corev1.NodeAddress) bool {
+		if a.Type != corev1.NodeInternalIP {
+			return false
 		}
-	}
-	return matching
+		addr, err := facts.ParseAddress("", "", a.Address)
+		return err != nil || addresses[addr]
+	})
 }

@@ -293,6 +293,21 @@ func TestOfTwoCachesOfANodeTheNewerCounts(t *testing.T) {
 	}
 }
 
+// Rule R6.4 removes a dead voter only if no Node has its name. The list of all Nodes must not make this one seem gone.
+func TestANodeWithAMembersNameAndAnotherAddressIsNotGoneWhenItsReadFails(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.remove(machine("master-2", "", "", "master"))
+		w.put(node("master-2", "198.51.100.1", "node-role.kubernetes.io/worker="))
+		w.fail("get nodes", 500)
+		w.start()
+		seen := w.observe()
+		w.wantFault(seen, "read Node master-2")
+		if got := nodeOf(seen.Snapshot, "master-2"); got == nil || !got.Present.Holds() {
+			t.Errorf("got %+v, want the Node that the list has", got)
+		}
+	})
+}
+
 func TestAMemberIsAnOrphanOnlyWhenNobodyAtAllHasItsAddress(t *testing.T) {
 	// more than a page of others.
 	const workers = 300
