@@ -106,11 +106,11 @@ func (w *world) nodeOf(i int) int {
 		return i
 	case there != 0 && there&(there-1) == 0:
 		return lowestBit(there)
-	case there != 0:
+	case there != 0, h.role.started() && h.node == nodeUnread:
 		return -1
 	case ref >= 0:
 		return ref
-	case h.role.started() && h.node != nodeUnread:
+	case h.role.started():
 		return i
 	default:
 		return -1

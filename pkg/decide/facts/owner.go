@@ -206,12 +206,13 @@ func (v *View) nodeNameOf(m *Member, machine *Machine) NodeName {
 		return byAddress[0].Name
 	case len(byAddress) > 0:
 		return ""
+	case m.Name != "" && v.Node(NodeName(m.Name)) == nil:
+		// The Node of that name could not be read, and may have the address.
+		return ""
 	case ref != "" && !unseen:
 		return ref
-	case m.Name != "" && v.Node(NodeName(m.Name)) != nil:
-		return NodeName(m.Name)
 	default:
-		return ""
+		return NodeName(m.Name)
 	}
 }
 

@@ -127,8 +127,26 @@ func TestOwner(t *testing.T) {
 			owner{facts.OwnerFound, "machine-a", "", facts.Unknown},
 		},
 		{
+			"it counts for a member that has no name yet",
+			edits(name(a, ""), nodeAddresses(a, d.Address())), found("machine-a", "node-a"),
+		},
+		{
+			"it counts for nothing if two other nodes have the member's address",
+			edits(nodeRef(a, "node-new"), nodeAddresses(a, d.Address()), nodeAddresses(b, b.Address(), a.Address()), world.NewNode(d), nodeAddresses(d, a.Address()),
+				world.Machine(b, func(m *facts.Machine) { m.NodeRef = "" }), world.Machine(d, func(m *facts.Machine) { m.NodeRef = "" })),
+			owner{facts.OwnerFound, "machine-a", "", facts.Unknown},
+		},
+		{
+			"it counts for nothing while the node of the member's name could not be read",
+			edits(nodeRef(a, "node-new"), world.Facts(func(s *facts.Snapshot) {
+				s.Nodes = slices.DeleteFunc(s.Nodes, func(n facts.Node) bool { return n.Name == a.Node() })
+			})),
+			owner{facts.OwnerFound, "machine-a", "", facts.Unknown},
+		},
+		{
 			"that the address of the node which nodeRef names cannot be read hides no other node",
-			edits(name(a, "other"), world.Node(a, func(n *facts.Node) { n.Addresses, n.AddressUnreadable = nil, true })),
+			edits(name(a, "other"), world.Node(a, func(n *facts.Node) { n.Addresses, n.AddressUnreadable = nil, true }),
+				world.Facts(func(s *facts.Snapshot) { s.Nodes = append(s.Nodes, facts.Node{Name: "other", Present: facts.False}) })),
 			found("machine-a", "node-a"),
 		},
 		{

@@ -35,7 +35,8 @@ var mutantCases = []testCase{
 		name: "R5.5 a node does not join twice because its member has another name",
 		world: edits(world.Node(c, func(n *facts.Node) {
 			n.Addresses, n.PeerAddress = []netip.Addr{e.Address()}, e.Address()
-		}), world.Member(c, func(m *facts.Member) { m.Name = "other" })),
+		}), world.Member(c, func(m *facts.Member) { m.Name = "other" }),
+			world.Facts(func(s *facts.Snapshot) { s.Nodes = append(s.Nodes, facts.Node{Name: "other", Present: facts.False}) })),
 		want: waitsToAdd(c, reason.MemberAddressChanged).of("other"),
 	},
 	{
