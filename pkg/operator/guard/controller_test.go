@@ -88,6 +88,9 @@ func TestActing(t *testing.T) {
 		"the budget is lowered": {
 			seen: settled(), want: []string{"budget 2"},
 		},
+		"R7.5 the budget is not lowered while the etcd resource cannot be read: an install may be in flight": {
+			seen: settled(), prepare: func(x *bench) { x.source.ResourceUnread = true },
+		},
 		"R10.2 a pass that is 16 seconds old only raises": {
 			seen: unguarded(), age: 16 * time.Second, want: []string{"budget 3"},
 		},

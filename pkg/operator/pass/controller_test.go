@@ -267,6 +267,10 @@ func TestNothingThatMayHarmIsWrittenUnlessThePassStillHolds(t *testing.T) {
 			},
 			harms: "read the members again: no quorum",
 		},
+		"the etcd resource, which has the installs in flight, cannot be read": {
+			change: func(b *bench, _ *facts.Snapshot) { b.source.ResourceUnread = true },
+			harms:  "what the API server says now does not allow it",
+		},
 		"the operator is not managed any more": {
 			change: func(b *bench, _ *facts.Snapshot) { b.client.SetLive(operatorv1.Unmanaged) },
 			harms:  "the operator is not managed", protects: "the operator is not managed",

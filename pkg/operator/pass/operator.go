@@ -94,6 +94,10 @@ func (o *Operator) Confirm(ctx context.Context, p *Pass) (*Pass, error) {
 	if err != nil {
 		return nil, err
 	}
+	if now.Objects.Etcd.Exists == facts.Unknown {
+		// Without it the pass knows of no install, and would take that for none in flight (invariant I4).
+		return nil, now.WhyNotConfirmed()
+	}
 	if p.Snapshot.MemberList.Holds() {
 		list, err := o.Etcd.MemberList(ctx, p.Endpoints)
 		if err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -11,6 +12,8 @@ import (
 type Source struct {
 	// Live returns what a pass is once all objects have been read live; nil: as it was.
 	Live func(p *pass.Pass) *pass.Pass
+	// ResourceUnread: JudgeAgain fails to read the etcd resource. Otherwise it is absent from a pass that does not have it.
+	ResourceUnread bool
 
 	mu     sync.Mutex
 	latest *pass.Pass
@@ -55,10 +58,14 @@ func (s *Source) Subscribe(notify func()) {
 
 // JudgeAgain implements pass.Source.
 func (s *Source) JudgeAgain(_ context.Context, p *pass.Pass) *pass.Pass {
-	if s.Live == nil {
-		return p
+	if s.Live != nil {
+		p = s.Live(p)
 	}
-	return s.Live(p)
+	now := *p
+	if now.Objects.Etcd.Exists == facts.Unknown && !s.ResourceUnread {
+		now.Objects.Etcd.Exists = facts.False
+	}
+	return &now
 }
 
 // AskForPass implements pass.Source.
