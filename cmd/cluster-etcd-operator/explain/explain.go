@@ -141,7 +141,7 @@ func publishedIn(gathered *mustgather.Gathered) (*explain.Explanation, error) {
 	if err != nil || !gathered.OperatorGone {
 		return document, err
 	}
-	warnNotRunning(document, "no pod of the operator is ready", gathered.At, "before the files were gathered")
+	warnNotRunning(document, "the operator has no ready pod", gathered.At, "before the files were gathered")
 	return document, nil
 }
 

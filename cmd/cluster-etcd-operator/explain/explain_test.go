@@ -127,7 +127,7 @@ func TestAMustGatherHasWhatTheOperatorPublished(t *testing.T) {
 	}{
 		"an operator that ran":             {running("True"), "live", "[]"},
 		"one whose pods were not gathered": {func(map[string]string) {}, "live", "[]"},
-		"one that crashes again and again": {running("False"), "live", "no pod of the operator is ready; it wrote this 2h0m0s before"},
+		"one that crashes again and again": {running("False"), "live", "the operator has no ready pod; it wrote this 2h0m0s before"},
 		"one that was gone":                {func(f map[string]string) { f[operatorPods] = "items: []\nkind: PodList\n" }, "live", explain.OperatorNotRunning},
 		"its pods cannot be read":          {func(f map[string]string) { f[operatorPods] = "items:" }, "live", "[{FileUnreadable "},
 		"one that wrote nothing":           {func(f map[string]string) { f[etcd] = strings.Replace(f[etcd], ": Managed", ": Unmanaged", 1) }, "directory", ""},

@@ -2,7 +2,6 @@ package preflight
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 
@@ -24,7 +23,7 @@ func NewCommand() *cobra.Command {
 		Long: `Prints one line for whatever prevents a take-over, is well, or would change, and then a verdict. It changes nothing. The
 exit status is 0 only if nothing prevents it.
 
-It checks the running cluster from a pod like the operator's, or with --must-gather a must-gather.`,
+It checks the running cluster from a pod like the operator's. With --must-gather it checks those files instead.`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			read := fromCluster
@@ -61,11 +60,7 @@ func fromDirectory(path string) (*observe.Observation, error) {
 	seen.Snapshot, seen.Faults = observe.Snapshot(observe.Pass{
 		At: gathered.At, Objects: gathered.Objects, Etcd: gathered.Etcd, OperatorVersion: gathered.OperatorVersion,
 	}, observe.ElapsedMemory())
-	for _, w := range gathered.Warnings {
-		if w.Reason == mustgather.FileUnreadable {
-			seen.Faults = append(seen.Faults, errors.New(w.Message))
-		}
-	}
+	seen.Faults = append(seen.Faults, gathered.Damage...)
 	return seen, nil
 }
 

@@ -18,7 +18,7 @@ func TestATakeOverBeginsWhileAllIsWell(t *testing.T) {
 	for name, test := range map[string]struct {
 		edits               []world.Edit
 		degraded, upgrading bool
-		damaged             bool
+		damaged             string
 		against             string
 	}{
 		"a healthy cluster":                 {},
@@ -28,7 +28,8 @@ func TestATakeOverBeginsWhileAllIsWell(t *testing.T) {
 		"a revision is on its way":          {edits: []world.Edit{world.Status(world.A, func(n *facts.NodeStatus) { n.Current = 0 }), world.Node(world.A, func(n *facts.Node) { n.Etcd.Revision = 0 })}, against: "STOP    node node-a"},
 		"the former operator has a problem": {degraded: true, against: "STOP    ClusterOperator etcd is Degraded=True: a problem"},
 		"the cluster is being upgraded":     {upgrading: true, against: "STOP    the cluster is being upgraded"},
-		"a file cannot be read":             {damaged: true, against: "STOP    read "},
+		"a file cannot be read":             {damaged: "openshift-kube-apiserver/core/configmaps.yaml", against: "STOP    read "},
+		"a file that does not matter":       {damaged: "shop/policy/poddisruptionbudgets.yaml"},
 		"an old etcd":                       {edits: []world.Edit{world.Member(world.C, func(m *facts.Member) { m.Version = "3.5.30" })}, against: "STOP    a member runs etcd 3.5.30"},
 		"two nodes with fencing":            {edits: []world.Edit{dual}, against: "STOP    of two nodes with fencing"},
 		"etcd did not answer":               {edits: []world.Edit{world.Facts(func(s *facts.Snapshot) { s.MemberList = facts.Unknown })}, against: "STOP    etcd's member list could not be read"},
@@ -45,8 +46,8 @@ func TestATakeOverBeginsWhileAllIsWell(t *testing.T) {
 			if version := strings.Replace(clusterOperator, "clusteroperators/etcd", "clusterversions/version", 1); test.upgrading {
 				files[version] = strings.Replace(files[version], "status:\n", "status:\n  conditions: [{type: Progressing, status: \"True\"}]\n", 1)
 			}
-			if test.damaged {
-				files[mustgathertest.Image+"/namespaces/openshift-etcd-operator/core/pods.yaml"] = "items:"
+			if test.damaged != "" {
+				files[mustgathertest.Image+"/namespaces/"+test.damaged] = "items:"
 			}
 			root := t.TempDir()
 			if err := mustgathertest.Write(root, files); err != nil {

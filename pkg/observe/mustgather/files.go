@@ -154,7 +154,7 @@ func readTree(tree fs.FS) ([]file, error) {
 		case err != nil && inside && leadsToPart(below):
 			// Whatever is in there is not known.
 			for _, p := range places {
-				if strings.HasPrefix(p.place, below) {
+				if match, _ := path.Match(p.place, below); match || strings.HasPrefix(p.place, below) {
 					files = append(files, file{base: base, name: below, part: p.part, err: err})
 				}
 			}

@@ -45,6 +45,8 @@ type Gathered struct {
 	Unread map[string]string
 	// Warnings say the same to people, and name what could not be read.
 	Warnings []Warning
+	// Damage is what could not be read, of the files on which decisions rest.
+	Damage []error
 }
 
 // The Reasons of warnings.
@@ -63,6 +65,7 @@ type gathering struct {
 	files          map[string]int
 	listed, broken map[string]bool
 	warnings       []Warning
+	damage         []error
 }
 
 // item is the JSON of an object, or of a file of etcd_info.
@@ -105,7 +108,7 @@ func Read(name string) (*Gathered, error) {
 		return p.Labels["app"] == "etcd-operator" && observe.PodReady(&p).Holds()
 	})
 	result.Unread = g.unread(&result.Objects)
-	result.Warnings = g.warnings
+	result.Warnings, result.Damage = g.warnings, g.damage
 	return result, nil
 }
 
@@ -113,15 +116,23 @@ const guardBudget = "etcd-guard-pdb"
 
 func (g *gathering) fail(part, file string, err error) {
 	g.broken[part] = true
-	w := Warning{FileUnreadable, fmt.Sprintf("read %s: %v", file, err)}
-	if !slices.Contains(g.warnings, w) {
-		g.warnings = append(g.warnings, w)
+	g.warn(part, fmt.Errorf("read %s: %w", file, err))
+}
+
+func (g *gathering) warn(part string, err error) {
+	w := Warning{FileUnreadable, err.Error()}
+	if slices.Contains(g.warnings, w) {
+		return
+	}
+	g.warnings = append(g.warnings, w)
+	if part != otherBudgets && part != operatorPods {
+		g.damage = append(g.damage, err)
 	}
 }
 
 // cutOff notes that the rest of an archive is lost. It may have had more files of any part that no single file holds in full.
 func (g *gathering) cutOff(archive string, err error) {
-	g.warnings = append(g.warnings, Warning{FileUnreadable, fmt.Sprintf("read %s: %v; what follows the damage is unknown", archive, err)})
+	g.warn("", fmt.Errorf("read %s: %w; what follows the damage is unknown", archive, err))
 	for _, p := range places {
 		if whole := g.listed[p.part] || strings.HasPrefix(p.place, "etcd_info/") && g.files[p.part] > 0; !whole {
 			g.broken[p.part] = true
