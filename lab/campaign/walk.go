@@ -169,10 +169,10 @@ func (w *walker) choices() []choice {
 	// the removal would need may be away.
 	delete := len(w.deletable()) > 0 && !w.fragile && len(w.leave) < mostLeaving
 	quiet := !w.fragile && w.taken() == 0 && !w.noOperator && len(w.opened) == 0
-	choices := slices.Concat([]choice{
+	choices := []choice{
+		{40, w.moved == 1, w.outage},
 		{5, delete, w.replace},
 		{2, quiet && free && len(w.leave) == 0, w.destroy},
-	}, w.operatorChoices(room), []choice{
 		{2, free, w.strip},
 		{2, free && room, w.drain},
 		{1, free && room, w.cordon},
@@ -182,7 +182,10 @@ func (w *walker) choices() []choice {
 		{1, spare && room && !w.noOperator, w.set},
 		{2, quiet, w.settle},
 		{4, len(w.opened) > 0, func() { w.close(w.random.IntN(len(w.opened))) }},
-	})
+	}
+	for _, f := range faults.OnOperator {
+		choices = append(choices, choice{f.Often, !w.noOperator && (room || f.Undo == ""), func() { w.harmOperator(f) }})
+	}
 	for _, f := range faults.All {
 		choices = append(choices, choice{f.Often, harm && len(w.targets(f)) > 0, func() { w.fault(f) }})
 	}
@@ -290,19 +293,25 @@ func (w *walker) runs() {
 	w.step(`run: {command: [sh, -c, 'ls -l /proc/[0-9]*/exe 2>/dev/null | grep -q cluster-etcd-operator'], within: 1m}`)
 }
 
-// operatorChoices are the faults of the operator. Those that end by themselves are one
-// choice with a draw of its own: to split it would change the walk of every seed.
-func (w *walker) operatorChoices(room bool) []choice {
-	var brief []faults.OperatorFault
-	var lasting []choice
-	for _, f := range faults.OnOperator {
-		if f.Undo == "" {
-			brief = append(brief, slices.Repeat([]faults.OperatorFault{f}, f.Often)...)
-		} else {
-			lasting = append(lasting, choice{f.Often, !w.noOperator && room, func() { w.harmOperator(f) }})
+// outage keeps a voter or the operator away for so long that an alert is due. It is a
+// first move, because alerts wait for a quarter of an hour after planned work.
+func (w *walker) outage() {
+	var outages []func()
+	for _, f := range faults.All {
+		if f.Effect == faults.Down && f.Undo.Name != "" && f.Often > 0 {
+			outages = append(outages, func() { w.fault(f) })
 		}
 	}
-	return append([]choice{{len(brief), !w.noOperator, func() { w.harmOperator(pick(w.random, brief)) }}}, lasting...)
+	for _, f := range faults.OnOperator {
+		if f.Undo != "" {
+			outages = append(outages, func() { w.harmOperator(f) })
+		}
+	}
+	// Prometheus finds its targets.
+	w.step("sleep: {for: 25s}")
+	pick(w.random, outages)()
+	w.step("sleep: {for: 50s}")
+	w.finish()
 }
 
 func (w *walker) harmOperator(f faults.OperatorFault) {

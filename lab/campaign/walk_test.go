@@ -197,6 +197,19 @@ func TestWalksCanBePlayedAndKeepAMajorityAlive(t *testing.T) {
 	}
 }
 
+// Without them, "each fault that lasts raises its alert" would hold of no fault.
+func TestManyWalksHaveAFaultThatLastsUntilItsAlertIsDue(t *testing.T) {
+	lasting := 0
+	for seed := range int64(seeds) {
+		if strings.Contains(NewWalk("walk", seed, 1).Text, "sleep: {for: 50s}") {
+			lasting++
+		}
+	}
+	if lasting < seeds/3 {
+		t.Errorf("%d of %d walks have one", lasting, seeds)
+	}
+}
+
 func TestASeedAlwaysMakesTheSameWalkAndOthersAnother(t *testing.T) {
 	a, b, c := NewWalk("walk", 7, All), NewWalk("walk", 7, All), NewWalk("walk", 8, All)
 	if a != b {

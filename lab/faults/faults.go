@@ -159,7 +159,7 @@ func Acts() []Act {
 	return acts
 }
 
-// OperatorFault is something that harms the operator. The operator is down by each one.
+// OperatorFault is something that harms the operator. Each counts as the operator being down.
 type OperatorFault struct {
 	// Undo names the act that ends it. Without one, it lasts until another operator runs.
 	Name, Undo, Help string

@@ -324,7 +324,7 @@
   changes: &ipv4
   - function: pkg/decide/facts.PeerAddressOfFamily
     begin: 'serviceNetworks = []string{"172.30.0.0/16"}'
-  breaks: is gone [L1]
+  breaks: wait until member("master-3").voter
 - scenario: leader-partitioned-during-promotion
   rule: R5.2
   about: a learner is promoted beside a voter that does not answer

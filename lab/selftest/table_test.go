@@ -43,8 +43,8 @@ func TestNoEntryIsNoticedByALabThatNeverGetsReady(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		// Its first wait is for the installation, which the entry breaks.
-		if e.Scenario == "install-single-node" {
+		// These break what the first wait is for: the installation, and the hook of the arbiter.
+		if e.Scenario == "install-single-node" || e.Scenario == "arbiter" {
 			continue
 		}
 		if line := s.Steps[0].String() + ": not so within, did not succeed within"; strings.Contains(line, e.Breaks) {
