@@ -170,11 +170,18 @@ spec:
         summary: Network and disks of etcd have been fast for a day, but etcd is set up for slow ones.
         description: Set spec.controlPlaneHardwareSpeed of the etcd resource to Standard. etcd then replaces a lost leader sooner.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdhardwarespeeddoesnotfit
+    # A member answers nobody while it is defragmented, and the rates below remember that for five minutes. One that has
+    # lasted for an hour is stuck, and excuses nothing.
+    - record: openshift_etcd:defragmentation:last5m
+      expr: >-
+        max(max_over_time(openshift_etcd_operator_planned_work{kind="defragmentation"}[5m]))
+        unless min(min_over_time(openshift_etcd_operator_planned_work{kind="defragmentation"}[1h])) == 1
     # Codes that a client brings about itself are left out.
     - alert: etcdHighNumberOfFailedGRPCRequests
       expr: >-
         sum by (node) (rate(grpc_server_handled_total{job="etcd",grpc_code=~"Unknown|DeadlineExceeded|ResourceExhausted|Internal|Unavailable|DataLoss"}[5m]))
         / sum by (node) (rate(grpc_server_handled_total{job="etcd"}[5m])) > 0.05
+        unless on () (openshift_etcd:defragmentation:last5m == 1)
       for: 10m
       labels: {severity: warning, namespace: openshift-etcd}
       annotations:
@@ -184,7 +191,9 @@ spec:
           etcd-{{ $labels.node }} in openshift-etcd.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdhighnumberoffailedgrpcrequests
     - alert: etcdGRPCReadRequestsSlow
-      expr: histogram_quantile(0.99, sum by (node, le) (rate(grpc_server_handling_seconds_bucket{job="etcd",grpc_method="Range"}[5m]))) > 1
+      expr: >-
+        histogram_quantile(0.99, sum by (node, le) (rate(grpc_server_handling_seconds_bucket{job="etcd",grpc_method="Range"}[5m]))) > 1
+        unless on () (openshift_etcd:defragmentation:last5m == 1)
       for: 15m
       labels: {severity: warning, namespace: openshift-etcd}
       annotations:
@@ -194,7 +203,9 @@ spec:
           API servers name them.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdgrpcreadrequestsslow
     - alert: etcdGRPCWriteRequestsSlow
-      expr: histogram_quantile(0.99, sum by (node, le) (rate(grpc_server_handling_seconds_bucket{job="etcd",grpc_method=~"Put|Txn|DeleteRange"}[5m]))) > 1
+      expr: >-
+        histogram_quantile(0.99, sum by (node, le) (rate(grpc_server_handling_seconds_bucket{job="etcd",grpc_method=~"Put|Txn|DeleteRange"}[5m]))) > 1
+        unless on () (openshift_etcd:defragmentation:last5m == 1)
       for: 10m
       labels: {severity: warning, namespace: openshift-etcd}
       annotations:
@@ -335,7 +346,7 @@ spec:
       for: 30m
       labels: {severity: warning, namespace: openshift-etcd}
       annotations:
-        summary: Prometheus sees no member of etcd, so no other alert would tell of a fault.
+        summary: Prometheus sees no member of etcd, so no other alert would report a fault.
         description: See whether Service etcd in openshift-etcd has endpoints, and whether ServiceMonitor etcd is in openshift-etcd-operator.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdnotmonitored
     - alert: etcdOperatorAbsent

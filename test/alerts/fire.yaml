@@ -181,14 +181,14 @@ tests:
   - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{job="etcd",node="a",To="2b",le="0.1024"}', values: 0+10x300}
   - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{job="etcd",node="a",To="2b",le="0.2048"}', values: 0+20x300}
   - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{job="etcd",node="a",To="2b",le="+Inf"}', values: 0+20x300}
-  - {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Range",le="1"}', values: 0+10x300}
-  - {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Range",le="2.5"}', values: 0+20x300}
-  - {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Range",le="+Inf"}', values: 0+20x300}
-  - {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Txn",le="1"}', values: 0+10x300}
-  - {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Txn",le="2.5"}', values: 0+20x300}
-  - {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Txn",le="+Inf"}', values: 0+20x300}
-  - {series: 'grpc_server_handled_total{job="etcd",node="a",grpc_method="Txn",grpc_code="OK"}', values: 0+90x300}
-  - {series: 'grpc_server_handled_total{job="etcd",node="a",grpc_method="Txn",grpc_code="Unavailable"}', values: 0+10x300}
+  - &reads1 {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Range",le="1"}', values: 0+10x300}
+  - &reads2 {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Range",le="2.5"}', values: 0+20x300}
+  - &readsAll {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Range",le="+Inf"}', values: 0+20x300}
+  - &writes1 {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Txn",le="1"}', values: 0+10x300}
+  - &writes2 {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Txn",le="2.5"}', values: 0+20x300}
+  - &writesAll {series: 'grpc_server_handling_seconds_bucket{job="etcd",node="a",grpc_method="Txn",le="+Inf"}', values: 0+20x300}
+  - &served {series: 'grpc_server_handled_total{job="etcd",node="a",grpc_method="Txn",grpc_code="OK"}', values: 0+90x300}
+  - &failed {series: 'grpc_server_handled_total{job="etcd",node="a",grpc_method="Txn",grpc_code="Unavailable"}', values: 0+10x300}
   - {series: 'etcd_server_proposals_failed_total{job="etcd",node="a"}', values: 0+1x300}
   promql_expr_test:
   - expr: *firing
@@ -208,6 +208,32 @@ tests:
         summary: Messages between the etcd members on nodes a and b take 202.8ms.
         description: Look at the network between the two nodes, and whether one of them is short of CPU.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdmembercommunicationslow
+
+- name: Requests are slow and fail. A rollout does not excuse that, and a defragmentation does so for an hour at most.
+  interval: 1m
+  input_series:
+  - *leader
+  - *up
+  - *operator
+  - *reads1
+  - *reads2
+  - *readsAll
+  - *writes1
+  - *writes2
+  - *writesAll
+  - *served
+  - *failed
+  - {series: 'openshift_etcd_operator_planned_work{kind="rollout"}', values: 1x20 0x50 1x230}
+  - {series: 'openshift_etcd_operator_planned_work{kind="defragmentation"}', values: 0x20 1x280}
+  promql_expr_test:
+  - expr: *firing
+    eval_time: 20m
+    exp_samples: &requests
+    - {labels: '{alertname="etcdGRPCReadRequestsSlow",severity="warning",node="a"}', value: 1}
+    - {labels: '{alertname="etcdGRPCWriteRequestsSlow",severity="warning",node="a"}', value: 1}
+    - {labels: '{alertname="etcdHighNumberOfFailedGRPCRequests",severity="warning",node="a"}', value: 1}
+  - {expr: *firing, eval_time: 1h, exp_samples: []}
+  - {expr: *firing, eval_time: 1h40m, exp_samples: *requests}
 
 - name: The database fills up.
   interval: 1m
