@@ -38,7 +38,7 @@ steps:
     command: [sh, -c, 'etcdctl move-leader "$$(etcdctl member list | grep -v $damaged | head -1 | cut -d, -f1)"']
     within: 10s
 - run:
-    command: [sh, -c, 'etcdctl member remove "$$(etcdctl member list | grep $damaged | cut -d, -f1)"']
+    command: [sh, -c, 'list=$$(etcdctl member list) || exit 1; id=$$(echo "$$list" | grep $damaged | cut -d, -f1); test -z "$$id" || etcdctl member remove $$id']
     within: 10s
 - wait:
     until: len(revisions) == 3 and all(revisions, .current == 2 and .target == 0) and healthyVoters == 3
