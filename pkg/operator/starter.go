@@ -139,12 +139,13 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		endpoints.New(shared, c.kube.CoreV1()),
 		members.New(shared, c.kube.CoreV1()),
 		explanation.New(shared, c.kube.CoreV1()),
+		metrics.NewHistory(shared, c.kube.CoreV1().ConfigMaps(operandNamespace)),
 		backup.New(shared, backup.AskHosts(etcdFiles)),
 	} {
 		controllers = append(controllers, pass.New(shared, controller))
 	}
 
-	legacyregistry.CustomMustRegister(metrics.New(loop))
+	legacyregistry.CustomMustRegister(metrics.New(loop, shared.Cached))
 
 	// Informers are started after all controllers have asked for theirs.
 	c.etcdInformers.Start(ctx.Done())

@@ -126,7 +126,7 @@ var (
 func TestMetricsThatMonitoringNamesAreTold(t *testing.T) {
 	told := backup.Metrics(t.TempDir()) + " " + targetconfig.Heartbeat.FQName()
 	descriptions := make(chan *componentmetrics.Desc, 100)
-	metrics.New(&passtest.Source{}).DescribeWithStability(descriptions)
+	metrics.New(&passtest.Source{}, passtest.Cache()).DescribeWithStability(descriptions)
 	close(descriptions)
 	for d := range descriptions {
 		told += " " + d.String()

@@ -2,5 +2,5 @@
 // Reason, what rules refuse, and how far each replacement of a machine is. docs/operating.md lists them.
 //
 // The series come from the latest pass when they are asked for, so those of members that are gone vanish. Only the times of
-// replacements are remembered, in memory.
+// replacements are remembered, in ConfigMap etcd-replacements of openshift-etcd.
 package metrics

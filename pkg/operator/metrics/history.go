@@ -1,144 +1,152 @@
 package metrics
 
 import (
+	"context"
+	"encoding/json"
 	"slices"
-	"sync"
 	"time"
+
+	operatorv1 "github.com/openshift/api/operator/v1"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// phase is how far the replacement of a machine is. Each follows the one before, though several may be reached in one pass.
-type phase int
-
 const (
-	// deleting: the machine is being deleted, and its member is one.
-	deleting phase = iota
-	// joined: as many voters as are desired would remain without its member.
-	joined
-	// removed: none of the members is the machine's.
-	removed
-	// released: the machine carries no hook of ours.
-	released
-	// gone: there is no such machine.
-	gone
-	phases
+	historyController = "ReplacementHistoryController"
+	// The history is in a ConfigMap of openshift-etcd, because the drain of a replaced Machine may evict the operator.
+	historyConfigMap = "etcd-replacements"
+	historyKey       = "replacements.json"
 )
 
-var phaseNames = [phases]string{"deleting", "joined", "removed", "released", "gone"}
+// phase is how far the replacement of a Machine is. One pass may see several begin.
+type phase string
 
-// replacement is that of one Machine, by its UID. A zero time is a phase that was not reached yet.
-type replacement struct {
-	machine facts.MachineName
-	reached [phases]time.Time
-	// inherited: the drain of this Machine evicted the former operator, which alone knew the times.
-	inherited bool
+const (
+	// deleting: the Machine is being deleted, and hosts a member.
+	deleting phase = "deleting"
+	// joined: as many voters as are desired would remain without its member.
+	joined phase = "joined"
+	// removed: the Machine hosts no member.
+	removed phase = "removed"
+	// released: the Machine carries no hook of ours.
+	released phase = "released"
+	// gone: there is no such Machine.
+	gone phase = "gone"
+)
+
+var phases = []phase{deleting, joined, removed, released, gone}
+
+// history has the replacements that are under way, and the last one.
+type history struct {
+	UnderWay map[facts.MachineName]replacement `json:"underWay,omitempty"`
+	Last     replacement                       `json:"last,omitzero"`
+	Finished uint                              `json:"finished"`
 }
 
-// history remembers the replacements that are under way, and the last one. Its zero value remembers nothing. It is safe
-// for use by several goroutines.
-type history struct {
-	mu      sync.Mutex
-	current map[string]*replacement
-	last    *replacement
-	count   int
-	// began is when the first pass began.
-	began time.Time
+type replacement struct {
+	Machine facts.MachineName   `json:"machine"`
+	UID     string              `json:"uid"`
+	Reached map[phase]time.Time `json:"reached"`
+}
+
+// NewHistory returns the controller that writes down when each replacement reached each phase. It has no conditions: no decision
+// rests on these times.
+func NewHistory(o *pass.Operator, configMaps corev1client.ConfigMapInterface) pass.Controller {
+	return pass.Controller{
+		Name:       historyController,
+		Conditions: func(*pass.Pass, []pass.Line, []pass.Line) []operatorv1.OperatorCondition { return nil },
+		Act: func(ctx context.Context, p *pass.Pass) (result pass.Result) {
+			result.Fail(o.PublishConfigMap(ctx, configMaps, historyConfigMap, historyController, func(existing map[string]string) (map[string]string, error) {
+				h := readHistory(existing)
+				h.note(facts.NewView(&p.Snapshot))
+				text, err := json.Marshal(h)
+				return map[string]string{historyKey: string(text)}, err
+			}))
+			return result
+		},
+	}
+}
+
+// readHistory begins anew if the data make no sense.
+func readHistory(data map[string]string) history {
+	var h history
+	if json.Unmarshal([]byte(data[historyKey]), &h) != nil {
+		h = history{}
+	}
+	if h.UnderWay == nil {
+		h.UnderWay = map[facts.MachineName]replacement{}
+	}
+	return h
 }
 
 // note learns from a pass. Where the pass does not know, nothing is learned.
-func (h *history) note(p *pass.Pass) {
-	if p == nil || !p.Snapshot.MachineList.Holds() || !p.Snapshot.MemberList.Holds() {
+func (h *history) note(view *facts.View) {
+	if !view.MachineList.Holds() {
 		return
 	}
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if h.current == nil {
-		h.current, h.began = map[string]*replacement{}, p.Snapshot.ObservedAt
+	for name, r := range h.UnderWay {
+		if !slices.ContainsFunc(view.SortedMachines, func(m *facts.Machine) bool { return m.Name == name && m.UID == r.UID }) {
+			r.reach(gone, view.ObservedAt)
+			delete(h.UnderWay, name)
+			h.Last = r
+			h.Finished++
+		}
 	}
-	view := facts.NewView(&p.Snapshot)
-	present := map[string]bool{}
 	for _, m := range view.SortedMachines {
-		present[m.UID] = true
-		if m.Deleting && ownersKnown(view) {
+		if m.Deleting {
 			h.noteMachine(view, m)
-		}
-	}
-	for uid, r := range h.current {
-		if present[uid] {
-			continue
-		}
-		r.reach(gone, p.Snapshot.ObservedAt)
-		delete(h.current, uid)
-		h.count++
-		if !r.inherited {
-			h.last = r
 		}
 	}
 }
 
 func (h *history) noteMachine(view *facts.View, m *facts.Machine) {
-	hosts := hosting(view, m)
-	r := h.current[m.UID]
-	if r == nil {
-		if !hosts && (m.NodeRef == "" || m.DeletionTimestamp.After(h.began)) {
-			// It never had a member.
-			return
-		}
-		r = &replacement{machine: m.Name, inherited: !hosts}
-		r.reached[deleting] = m.DeletionTimestamp
-		h.current[m.UID] = r
-	}
-	now := view.ObservedAt
-	if hosts {
+	r, begun := h.UnderWay[m.Name]
+	switch hosts, _ := view.Hosting(m); {
+	case hosts.Holds():
+		r.Machine, r.UID = m.Name, m.UID
+		r.reach(deleting, m.DeletionTimestamp)
 		if view.Desired.Known() && view.Voters-1 >= view.Desired.Replicas {
-			r.reach(joined, now)
+			r.reach(joined, view.ObservedAt)
 		}
+	case hosts.Fails() && begun:
+		r.reach(removed, view.ObservedAt)
+		if m.Hook == facts.HookMissing {
+			r.reach(released, view.ObservedAt)
+		}
+	default:
 		return
 	}
-	r.reach(removed, now)
-	if m.Hook == facts.HookMissing {
-		r.reach(released, now)
-	}
+	h.UnderWay[m.Name] = r
 }
 
 func (r *replacement) reach(p phase, at time.Time) {
-	if r.reached[p].IsZero() {
-		r.reached[p] = at
+	if r.Reached == nil {
+		r.Reached = map[phase]time.Time{}
+	}
+	if r.Reached[p].IsZero() {
+		r.Reached[p] = at.UTC()
 	}
 }
 
-// ownersKnown reports whether it is known of each member whose it is; else a machine may host one of them.
-func ownersKnown(view *facts.View) bool {
-	return !slices.ContainsFunc(view.SortedMembers, func(m *facts.HostedMember) bool { return !m.Resolved() })
-}
-
-// hosting reports whether a member is owned by the machine (rule R3).
-func hosting(view *facts.View, m *facts.Machine) bool {
-	return slices.ContainsFunc(view.SortedMembers, func(h *facts.HostedMember) bool { return h.Machine == m })
-}
-
-func (h *history) collect(gauge gauge, total func(float64)) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for _, r := range h.current {
-		for p, at := range r.reached {
-			if !at.IsZero() {
-				gauge(phaseTime, seconds(at), string(r.machine), phaseNames[p])
+func (h *history) collect(gauge gauge) {
+	for name, r := range h.UnderWay {
+		for _, p := range phases {
+			if at, reached := r.Reached[p]; reached {
+				gauge(phaseTime, seconds(at), string(name), string(p))
 			}
 		}
 	}
-	total(float64(h.count))
-	if h.last == nil {
+	if h.Finished == 0 {
 		return
 	}
-	gauge(lastReplacement, seconds(h.last.reached[gone]))
-	before := h.last.reached[deleting]
-	for p := joined; p < phases; p++ {
+	gauge(lastReplacement, seconds(h.Last.Reached[gone]))
+	before := h.Last.Reached[deleting]
+	for _, p := range phases[1:] {
 		// A dead member is removed before anybody joins.
-		if at := h.last.reached[p]; !at.IsZero() {
-			gauge(lastPhase, at.Sub(before).Seconds(), phaseNames[p])
+		if at, reached := h.Last.Reached[p]; reached {
+			gauge(lastPhase, at.Sub(before).Seconds(), string(p))
 			before = at
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	corelisters "k8s.io/client-go/listers/core/v1"
 	"k8s.io/component-base/metrics"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -60,7 +61,7 @@ var (
 	lastReplacement = describe("last_replacement_timestamp_seconds",
 		"When the control-plane machine whose member was replaced last was gone.")
 	replacements = describe("replacements_total",
-		"Control-plane machines that hosted a member and are gone, since this process began to lead.")
+		"Control-plane machines that hosted a member and are gone.")
 
 	all = []*metrics.Desc{members, member, desired, alarm, differ, planned, action, refused, revision, lastPass, faults, phaseTime, lastPhase, lastReplacement, replacements}
 )
@@ -68,15 +69,13 @@ var (
 // Collector implements metrics.StableCollector.
 type Collector struct {
 	metrics.BaseStableCollector
-	source  pass.Source
-	history history
+	source pass.Source
+	cached corelisters.ConfigMapNamespaceLister
 }
 
-// New returns a Collector of the passes of source.
-func New(source pass.Source) *Collector {
-	c := &Collector{source: source}
-	source.Subscribe(func() { c.history.note(source.Latest()) })
-	return c
+// New returns a Collector of the passes of source, and of the history among the cached ConfigMaps.
+func New(source pass.Source, cached corelisters.ConfigMapNamespaceLister) *Collector {
+	return &Collector{source: source, cached: cached}
 }
 
 // DescribeWithStability implements metrics.StableCollector.
@@ -124,9 +123,11 @@ func (c *Collector) CollectWithStability(out chan<- metrics.Metric) {
 	for r, n := range refusals(p) {
 		gauge(refused, float64(n), r.about, r.action, string(r.rule))
 	}
-	c.history.collect(gauge, func(value float64) {
-		out <- metrics.NewLazyConstMetric(replacements, metrics.CounterValue, value)
-	})
+	if stored, err := c.cached.Get(historyConfigMap); err == nil {
+		h := readHistory(stored.Data)
+		h.collect(gauge)
+		out <- metrics.NewLazyConstMetric(replacements, metrics.CounterValue, float64(h.Finished))
+	}
 }
 
 type gauge = func(d *metrics.Desc, value float64, labels ...string)

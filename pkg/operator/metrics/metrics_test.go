@@ -8,7 +8,16 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	operatorv1 "github.com/openshift/api/operator/v1"
+	"github.com/openshift/library-go/pkg/controller/factory"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/client-go/kubernetes/fake"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	corelisters "k8s.io/client-go/listers/core/v1"
 	"k8s.io/component-base/metrics"
+	"k8s.io/utils/clock"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -24,15 +33,40 @@ type scene struct {
 	t        *testing.T
 	source   *passtest.Source
 	registry metrics.KubeRegistry
+	sync     factory.SyncFunc
+	kube     *fake.Clientset
+	stored   corev1client.ConfigMapInterface
+	cached   corelisters.ConfigMapNamespaceLister
 }
 
 func newScene(t *testing.T) *scene {
 	t.Helper()
-	s := &scene{t, &passtest.Source{}, metrics.NewKubeRegistry()}
-	if err := s.registry.CustomRegister(New(s.source)); err != nil {
-		t.Fatal(err)
-	}
+	s := &scene{t: t, kube: fake.NewClientset(), cached: passtest.Cache()}
+	s.stored = s.kube.CoreV1().ConfigMaps("openshift-etcd")
+	s.startOperator()
 	return s
+}
+
+// startOperator keeps nothing but what the API server has.
+func (s *scene) startOperator() {
+	s.source, s.registry = &passtest.Source{}, metrics.NewKubeRegistry()
+	o := &pass.Operator{Source: s.source, Client: passtest.NewEtcdResource(operatorv1.Managed), Clock: clock.RealClock{}, Cached: s}
+	s.sync = pass.Sync(o, NewHistory(o, s.stored))
+	if err := s.registry.CustomRegister(New(s.source, s)); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+// Get and List make the scene a cache that is up to date after each pass.
+func (s *scene) Get(name string) (*corev1.ConfigMap, error)          { return s.cached.Get(name) }
+func (s *scene) List(l labels.Selector) ([]*corev1.ConfigMap, error) { return s.cached.List(l) }
+
+func (s *scene) store(text string) {
+	configMap := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "openshift-etcd", Name: historyConfigMap}, Data: map[string]string{historyKey: text}}
+	if err := s.kube.Tracker().Add(configMap); err != nil {
+		s.t.Fatal(err)
+	}
+	s.cached = passtest.Cache(configMap)
 }
 
 // saw publishes what was observed some seconds after the start.
@@ -47,6 +81,14 @@ func (s *scene) saw(after int, edits ...w.Edit) {
 		}
 	}))...)
 	s.source.Publish(pass.Pass{Decisions: decide.About(seen)})
+	if err := s.sync(s.t.Context(), nil); err != nil {
+		s.t.Fatal(err)
+	}
+	stored, err := s.kube.Tracker().Get(corev1.SchemeGroupVersion.WithResource("configmaps"), "openshift-etcd", historyConfigMap)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	s.cached = passtest.Cache(stored.(*corev1.ConfigMap))
 }
 
 // series returns those of one metric that are not 0, without the common prefix, in order.
@@ -216,10 +258,10 @@ func TestPhasesOfAReplacementAreTimed(t *testing.T) {
 	at := func(after int) string { return fmt.Sprint(float64(start.Unix() + int64(after))) }
 	s.saw(5, w.Deleting(w.A))
 	s.expect("replacement_phase_timestamp_seconds", "machine=machine-a phase=deleting "+at(0))
-	s.saw(20, w.Deleting(w.A), w.NewMachine(w.D), w.NewNode(w.D), w.Voter(w.D))
-	s.saw(25, w.Deleting(w.A), w.NewMachine(w.D), w.NewNode(w.D), w.Voter(w.D))
+	s.saw(20, w.Deleting(w.A), w.Voter(w.D))
+	s.saw(25, w.Deleting(w.A), w.Voter(w.D))
 	s.expect("replacement_phase_timestamp_seconds", "machine=machine-a phase=deleting "+at(0), "machine=machine-a phase=joined "+at(20))
-	replaced := []w.Edit{w.Deleting(w.A), w.NewMachine(w.D), w.NewNode(w.D), w.Voter(w.D), w.MemberGone(w.A)}
+	replaced := []w.Edit{w.Deleting(w.A), w.Voter(w.D), w.MemberGone(w.A)}
 	s.saw(30, replaced...)
 	s.saw(31, append(replaced, w.Released(w.A))...)
 	s.expect("replacement_phase_timestamp_seconds",
@@ -256,10 +298,44 @@ func TestAMachineWithoutAMemberIsNoReplacement(t *testing.T) {
 	s.expect("replacements_total")
 }
 
-func TestTheReplacementThatEvictedTheOperatorCounts(t *testing.T) {
+func TestTheReplacementThatEvictsTheOperatorIsTimed(t *testing.T) {
 	s := newScene(t)
-	s.saw(50, w.Deleting(w.A), w.MemberGone(w.A), w.Released(w.A))
-	s.saw(90, w.MemberGone(w.A), w.MachineGone(w.A))
+	replaced := []w.Edit{w.Deleting(w.A), w.Voter(w.D)}
+	s.saw(20, replaced...)
+	replaced = append(replaced, w.MemberGone(w.A))
+	s.saw(30, replaced...)
+	s.startOperator()
+	s.saw(40, append(replaced, w.Released(w.A))...)
+	s.saw(90, append(replaced, w.MachineGone(w.A))...)
+	s.startOperator()
+	s.saw(95, append(replaced, w.MachineGone(w.A))...)
 	s.expect("replacements_total", "1")
-	s.expect("last_replacement_phase_duration_seconds")
+	s.expect("last_replacement_phase_duration_seconds", "phase=gone 50", "phase=joined 20", "phase=released 10", "phase=removed 10")
+}
+
+func TestAMachineOfTheSameNameEndsAReplacement(t *testing.T) {
+	s := newScene(t)
+	s.store(`{"underWay":{"machine-a":{"uid":"of the one before"}}}`)
+	s.saw(5)
+	s.expect("replacements_total", "1")
+}
+
+func TestAPassThatLearnsNothingAsksTheAPIServerNothing(t *testing.T) {
+	s := newScene(t)
+	s.saw(5, w.Deleting(w.A))
+	s.kube.ClearActions()
+	s.saw(6, w.Deleting(w.A))
+	if calls := s.kube.Actions(); len(calls) > 0 {
+		t.Errorf("calls: %v", calls)
+	}
+}
+
+func TestASpoiledHistoryBeginsAnew(t *testing.T) {
+	for _, text := range []string{"", "{", "null", `{"finished":-1}`, `{"finished":7,"underWay":3}`, `{"underWay":{"machine-a":{"uid":"uid-machine-a"}}}`} {
+		s := newScene(t)
+		s.store(text)
+		s.saw(5, w.Deleting(w.A))
+		s.expect("replacement_phase_timestamp_seconds", fmt.Sprint("machine=machine-a phase=deleting ", float64(start.Unix())))
+		s.expect("replacements_total")
+	}
 }
