@@ -174,7 +174,7 @@ func TestAFailureThatDoesNotComeBackIsKeptAsItWas(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotProvenIsTold(t *testing.T) {
+func TestWhatIsNotProvenIsReported(t *testing.T) {
 	l := &lab{judge: func(int, int) (oracle.Verdict, error) { return verdict(oracle.NotProven, "a claim", "a gap"), nil }}
 	figures, _, err := run(t, l, Settings{Walks: 2})
 	if err != nil || len(figures.Violations) > 0 || !strings.Contains(figures.String(), "not proven in walk-002: a claim: a gap") || len(l.plays) != 2 {

@@ -2,7 +2,7 @@ package faults
 
 import "testing"
 
-func TestEachEntryCanBeDoneAndToldFromTheOthers(t *testing.T) {
+func TestEachEntryCanBeDoneAndDiffersFromTheOthers(t *testing.T) {
 	seen := map[string]bool{}
 	for _, f := range All {
 		if f.Name == "" || f.Help == "" || f.Do == nil || seen[f.Name] {

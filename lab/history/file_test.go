@@ -142,24 +142,24 @@ func TestARecordingThatCannotBeWrittenIsAnError(t *testing.T) {
 }
 
 func TestGapsOfWhatWasSeen(t *testing.T) {
-	look := func(at int, members, objects string) facts.Facts {
+	sample := func(at int, members, objects string) facts.Facts {
 		d := time.Duration(at) * time.Second
 		return facts.Facts{At: d, MembersAt: d, ObjectsAt: d, MembersProblem: members, ObjectsProblem: objects}
 	}
 	s := time.Second
 	for name, test := range map[string]struct {
-		looks []facts.Facts
-		want  []Gap
+		samples []facts.Facts
+		want    []Gap
 	}{
-		"none":                               {[]facts.Facts{look(0, "", ""), look(2, "", ""), look(4, "", ""), look(5, "", "")}, nil},
-		"nobody looked":                      {[]facts.Facts{look(0, "", ""), look(4, "", ""), look(5, "", "")}, []Gap{{0, 4 * s, "members"}, {0, 4 * s, "objects"}}},
-		"members did not answer":             {[]facts.Facts{look(1, "", ""), look(2, "gone", ""), look(3, "gone", ""), look(4, "", ""), look(5, "", "")}, []Gap{{1 * s, 4 * s, "members"}}},
-		"the API server did not answer":      {[]facts.Facts{look(1, "", ""), look(2, "", "gone"), look(3, "", "gone"), look(4, "", ""), look(5, "", "")}, []Gap{{1 * s, 4 * s, "objects"}}},
-		"at the end":                         {[]facts.Facts{look(0, "", ""), look(2, "", "")}, []Gap{{2 * s, 5 * s, "members"}, {2 * s, 5 * s, "objects"}}},
+		"none":                               {[]facts.Facts{sample(0, "", ""), sample(2, "", ""), sample(4, "", ""), sample(5, "", "")}, nil},
+		"nobody looked":                      {[]facts.Facts{sample(0, "", ""), sample(4, "", ""), sample(5, "", "")}, []Gap{{0, 4 * s, "members"}, {0, 4 * s, "objects"}}},
+		"members did not answer":             {[]facts.Facts{sample(1, "", ""), sample(2, "gone", ""), sample(3, "gone", ""), sample(4, "", ""), sample(5, "", "")}, []Gap{{1 * s, 4 * s, "members"}}},
+		"the API server did not answer":      {[]facts.Facts{sample(1, "", ""), sample(2, "", "gone"), sample(3, "", "gone"), sample(4, "", ""), sample(5, "", "")}, []Gap{{1 * s, 4 * s, "objects"}}},
+		"at the end":                         {[]facts.Facts{sample(0, "", ""), sample(2, "", "")}, []Gap{{2 * s, 5 * s, "members"}, {2 * s, 5 * s, "objects"}}},
 		"nothing was seen from the start on": {nil, []Gap{{0, 5 * s, "members"}, {0, 5 * s, "objects"}}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := Recording{Facts: test.looks}.Gaps(0, 5*s, 2*s)
+			got := Recording{Facts: test.samples}.Gaps(0, 5*s, 2*s)
 			if diff := cmp.Diff(test.want, got); diff != "" {
 				t.Errorf("gaps (-want +got):\n%s", diff)
 			}

@@ -141,7 +141,7 @@ func (h *Host) start() error {
 		addresses = append(addresses, netip.PrefixFrom(h.Addresses[i], network.Bits()))
 		gateways = append(gateways, network.Addr())
 	}
-	return h.tell(hostinit.Config{
+	return h.send(hostinit.Config{
 		Protocol:   hostinit.Protocol(),
 		Name:       h.Name,
 		Addresses:  addresses,
@@ -170,9 +170,9 @@ func (h *Host) speakThrough(socket int) error {
 const answerDeadline = time.Minute
 
 // tell sends a message and waits for the answer; the caller holds h.mu.
-func (h *Host) tell(message any) error { return h.tellWithin(answerDeadline, message) }
+func (h *Host) send(message any) error { return h.sendWithin(answerDeadline, message) }
 
-func (h *Host) tellWithin(deadline time.Duration, message any) error {
+func (h *Host) sendWithin(deadline time.Duration, message any) error {
 	if err := h.socket.SetDeadline(time.Now().Add(deadline)); err != nil {
 		return fmt.Errorf("set a deadline for the host's first process: %w", err)
 	}
@@ -294,7 +294,7 @@ func (h *Host) command(command hostinit.Command) error {
 	if h.state == Paused {
 		return errors.New("host is paused")
 	}
-	return h.tell(command)
+	return h.send(command)
 }
 
 // Pause stops every process of the host, as a hypervisor does.

@@ -46,7 +46,7 @@ func TestAHostThatDoesNotUnderstandIsNoticed(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			err = h.tellWithin(test.deadline, hostinit.StopKubelet)
+			err = h.sendWithin(test.deadline, hostinit.StopKubelet)
 			if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
 				t.Errorf("error is %v, want %q", err, test.want)
 			}

@@ -498,7 +498,7 @@ func TestAnOrdinaryUserCanRunALab(t *testing.T) {
 	}
 }
 
-func TestWithoutQuorumTheAPIGoesUnlessItsDataAreElsewhere(t *testing.T) {
+func TestWithoutQuorumTheAPIFailsUnlessItsDataAreElsewhere(t *testing.T) {
 	if testing.Short() {
 		t.Skip("brings up control planes, which -short is there to avoid")
 	}

@@ -276,7 +276,7 @@ func (o *Observer) followEvents(ctx context.Context, version *string) error {
 			return err
 		}
 		for _, event := range list.Items {
-			o.tellEvent(event)
+			o.reportEvent(event)
 		}
 		*version = list.ResourceVersion
 	}
@@ -291,12 +291,12 @@ func (o *Observer) followEvents(ctx context.Context, version *string) error {
 			return errors.Join(errors.New("the watch has ended"), apierrors.FromObject(update.Object))
 		}
 		*version = event.ResourceVersion
-		o.tellEvent(*event)
+		o.reportEvent(*event)
 	}
 	return nil
 }
 
-func (o *Observer) tellEvent(event corev1.Event) {
+func (o *Observer) reportEvent(event corev1.Event) {
 	key := string(event.UID) + event.ResourceVersion
 	o.mu.Lock()
 	known := o.reported[key]

@@ -36,8 +36,8 @@ type Settings struct {
 	// Now counts from the start of the recording.
 	Now func() time.Duration
 	// Look gets every look, Event every event; both must return quickly.
-	Look  func(facts.Facts)
-	Event func(facts.Event)
+	Sample func(facts.Facts)
+	Event  func(facts.Event)
 }
 
 // Observer looks at a lab.
@@ -71,12 +71,12 @@ func (o *Observer) Run(ctx context.Context) {
 	ticker := time.NewTicker(interval)
 	defer ticker.Stop()
 	for {
-		f := o.look(ctx)
+		f := o.sample(ctx)
 		if ctx.Err() != nil {
 			// It was interrupted, and says nothing.
 			return
 		}
-		o.settings.Look(f)
+		o.settings.Sample(f)
 		select {
 		case <-ctx.Done():
 		case <-ticker.C:
@@ -91,7 +91,7 @@ func (o *Observer) rest(ctx context.Context) {
 	}
 }
 
-func (o *Observer) look(ctx context.Context) facts.Facts {
+func (o *Observer) sample(ctx context.Context) facts.Facts {
 	o.mu.Lock()
 	f := o.objects
 	f.Processes = o.processes

@@ -99,7 +99,7 @@ func (j *judge) wasOne(metric, node string, from, to time.Duration) bool {
 	})
 }
 
-func (j *judge) looksWithin(from, to time.Duration) []facts.Facts {
+func (j *judge) samplesWithin(from, to time.Duration) []facts.Facts {
 	return slices.DeleteFunc(slices.Clone(j.Facts), func(f facts.Facts) bool { return f.At < from || to < f.At })
 }
 
@@ -121,7 +121,7 @@ func (j *judge) scraped() {
 	for _, f := range j.Facts {
 		for _, r := range f.Revisions {
 			works := f.ObjectsProblem == "" && r.Current > 0 && f.Member(r.Node).Healthy && !j.during(history.OperatorDown, "", f.At, restartGrace)
-			if !served.look(r.Node, f.At, works) {
+			if !served.observe(r.Node, f.At, works) {
 				continue
 			}
 			for _, node := range []string{r.Node, ""} {
@@ -145,7 +145,7 @@ func (j *judge) explains(i history.Interval, a alert) bool {
 	if !slices.Contains(symptoms[i.What], a.name) || a.to < i.From || to+noticeTime < a.from {
 		return false
 	}
-	return a.node == "" || a.node == i.Subject || slices.ContainsFunc(j.looksWithin(max(i.From, a.from-noticeTime), min(to, a.from)), noVoterServes)
+	return a.node == "" || a.node == i.Subject || slices.ContainsFunc(j.samplesWithin(max(i.From, a.from-noticeTime), min(to, a.from)), noVoterServes)
 }
 
 func noVoterServes(f facts.Facts) bool {
@@ -156,7 +156,7 @@ func noVoterServes(f facts.Facts) bool {
 func (j *judge) unnoticedOutages(alerts []alert) (missed []fault) {
 	outage := newLasting(noticeTime)
 	for _, f := range j.Facts {
-		if !outage.look("", f.At, noVoterServes(f)) {
+		if !outage.observe("", f.At, noVoterServes(f)) {
 			continue
 		}
 		monitored := slices.ContainsFunc(f.Members, func(m facts.Member) bool { return m.Voter && j.wasOne("up", m.Name, 0, f.At-noticeTime) })
@@ -173,7 +173,7 @@ func (j *judge) unnoticedOutages(alerts []alert) (missed []fault) {
 // excuse says why a fault needs no alert; nothing if it needs one.
 func (j *judge) excuse(i history.Interval) string {
 	due := i.From + noticeTime
-	looks := j.looksWithin(i.From+history.ScrapeInterval, due)
+	samples := j.samplesWithin(i.From+history.ScrapeInterval, due)
 	switch {
 	case i.To == 0 && j.closing() < due:
 		return "the run ended first"
@@ -181,7 +181,7 @@ func (j *judge) excuse(i history.Interval) string {
 		return "it was over soon"
 	case i.What == history.OperatorDown:
 		return ""
-	case len(looks) == 0 || slices.ContainsFunc(looks, func(f facts.Facts) bool { return !f.Member(i.Subject).Voter || f.Member(i.Subject).Healthy }):
+	case len(samples) == 0 || slices.ContainsFunc(samples, func(f facts.Facts) bool { return !f.Member(i.Subject).Voter || f.Member(i.Subject).Healthy }):
 		return "no voter was away all the time"
 	case j.wasOne("openshift_etcd:planned_work:last15m", "", i.From, due):
 		return "it waits for planned work"
@@ -201,11 +201,11 @@ func (j *judge) alertsOfFaults(alerts []alert) (table []Raised) {
 			continue
 		}
 		what := fmt.Sprintf("%s down for %s from %s on", cmp.Or(i.Subject, "operator"), seconds(cmp.Or(i.To, j.closing())-i.From), seconds(i.From))
-		rows, told := len(table), false
+		rows, alerted := len(table), false
 		for _, a := range alerts {
 			if j.explains(i, a) && (a.from >= i.From || promised[a.name] > 0) {
 				table = append(table, Raised{what, a.String(), "after " + seconds(max(a.from-i.From, 0))})
-				told = told || promised[a.name] > 0 && a.node == i.Subject && a.from <= i.From+noticeTime
+				alerted = alerted || promised[a.name] > 0 && a.node == i.Subject && a.from <= i.From+noticeTime
 			}
 		}
 		excuse := j.excuse(i)
@@ -214,7 +214,7 @@ func (j *judge) alertsOfFaults(alerts []alert) (table []Raised) {
 		}
 		if excuse == "" {
 			due++
-			if !told {
+			if !alerted {
 				missed = append(missed, faultAt(times(i.From), "%s: no alert says so within %s", what, noticeTime))
 			}
 		}

@@ -46,7 +46,7 @@ func TestAlertsAreJudgedBesideFaults(t *testing.T) {
 	unread := func(i int) func(*judge) {
 		return func(j *judge) { j.Monitoring.Metrics["up"] = slices.Delete(j.Monitoring.Metrics["up"], i, i+1) }
 	}
-	told, full := raise("etcdMembersDown", "a", "pending", 70), raise("etcdDatabaseQuotaLowSpace", "a", "firing", 90)
+	down, full := raise("etcdMembersDown", "a", "pending", 70), raise("etcdDatabaseQuotaLowSpace", "a", "firing", 90)
 	expected := func(j *judge) { j.Start.Alerts = []string{"etcdDatabaseQuotaLowSpace"} }
 	planned := func(j *judge) {
 		j.Monitoring.Metrics["openshift_etcd:planned_work:last15m"] = []history.Series{ones(nil, 50, 240)}
@@ -61,17 +61,17 @@ func TestAlertsAreJudgedBesideFaults(t *testing.T) {
 		result Result
 		says   string
 	}{
-		"the right alert":                {edits{told}, Holds, "a down for 180.0 s from 60.0 s on: etcdMembersDown of a is pending after 10.0 s"},
+		"the right alert":                {edits{down}, Holds, "a down for 180.0 s from 60.0 s on: etcdMembersDown of a is pending after 10.0 s"},
 		"no alert":                       {nil, Broken, "no alert says so"},
 		"a late alert":                   {edits{raise("etcdMembersDown", "a", "pending", 105)}, Broken, "no alert says so"},
 		"an alert about another node":    {edits{raise("etcdMembersDown", "b", "pending", 70)}, Broken, "no alert says so"},
 		"an alert that never fires":      {edits{raise("etcdNoLeader", "a", "pending", 70)}, Broken, "for more than 2m"},
-		"a healthy node is blamed":       {edits{told, raise("etcdNoLeader", "b", "firing", 130)}, Broken, "etcdNoLeader of b is firing at"},
-		"an alert about another kind":    {edits{told, full}, Broken, "is firing at 90.0 s"},
-		"an expected alert":              {edits{told, full, expected}, Holds, "steps of the scenario"},
-		"an expected one is missing":     {edits{told, expected}, Broken, "the scenario expects etcd"},
-		"a member is never read":         {edits{told, unread(2)}, Broken, "never read b"},
-		"the operator is never read":     {edits{told, unread(0)}, Broken, "never read the operator"},
+		"a healthy node is blamed":       {edits{down, raise("etcdNoLeader", "b", "firing", 130)}, Broken, "etcdNoLeader of b is firing at"},
+		"an alert about another kind":    {edits{down, full}, Broken, "is firing at 90.0 s"},
+		"an expected alert":              {edits{down, full, expected}, Holds, "steps of the scenario"},
+		"an expected one is missing":     {edits{down, expected}, Broken, "the scenario expects etcd"},
+		"a member is never read":         {edits{down, unread(2)}, Broken, "never read b"},
+		"the operator is never read":     {edits{down, unread(0)}, Broken, "never read the operator"},
 		"a short fault":                  {edits{func(j *judge) { j.Intervals[0].To = 90 * time.Second }}, Holds, "over soon"},
 		"a machine that stood still":     {edits{func(j *judge) { j.strained("recorded", "") }}, NotProven, "no alert says so"},
 		"a rule fails":                   {edits{func(j *judge) { j.Monitoring.Problem = "rule a fails" }}, NotProven, "rule a fails"},

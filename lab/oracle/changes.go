@@ -220,12 +220,12 @@ const deletionSeen = 30 * time.Second
 // stays says why a healthy voter should not have been removed: its Machine was
 // not being deleted, as was seen before and after.
 func (j *judge) stays(c change) string {
-	looks := j.fresh(true)
-	after, read := readAfter(looks, c.hi)
+	samples := j.fresh(true)
+	after, read := readAfter(samples, c.hi)
 	if c.before.ObjectsProblem != "" || !read {
 		return ""
 	}
-	for _, f := range looks {
+	for _, f := range samples {
 		if f.MembersAt < c.lo-deletionSeen || f.MembersAt > c.hi {
 			continue
 		}
@@ -248,13 +248,13 @@ func (j *judge) stays(c change) string {
 // around the change, as far as it is waited for (R6.8).
 func (j *judge) installing(c change) string {
 	around := []facts.Facts{}
-	looks := j.fresh(true)
-	for _, f := range looks {
+	samples := j.fresh(true)
+	for _, f := range samples {
 		if f.ObjectsAt >= c.lo-stepGrace && f.MembersAt <= c.hi {
 			around = append(around, f)
 		}
 	}
-	after, read := readAfter(looks, c.hi)
+	after, read := readAfter(samples, c.hi)
 	if !read {
 		return ""
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/facts"
 )
 
-func TestTheFirstMemberGoesWhenThreeOthersVote(t *testing.T) {
+func TestTheFirstMemberIsRemovedWhenThreeOthersVote(t *testing.T) {
 	for name, test := range map[string]struct {
 		until       time.Duration
 		delayed     bool

@@ -20,7 +20,7 @@ type judge struct {
 	notes   []string
 	assumed []string
 	// looks are what fresh has found.
-	looks map[bool][]facts.Facts
+	samples map[bool][]facts.Facts
 	// restored: the recording begins with a restore, after which nobody knows what keys hold until they are read.
 	restored bool
 	// late are passes of processes whose turn was over, by their index.
@@ -31,7 +31,7 @@ type judge struct {
 func Judge(recording history.Recording) Verdict {
 	all := recording.Facts
 	recording, restored := sinceRestore(recording)
-	j := &judge{Recording: recording, restored: restored, looks: map[bool][]facts.Facts{}}
+	j := &judge{Recording: recording, restored: restored, samples: map[bool][]facts.Facts{}}
 	j.oneCluster(all)
 	j.late = j.findLate()
 	j.recorded()
@@ -138,7 +138,7 @@ func (j *judge) recorded() {
 		j.unproven(text, "", "nothing was looked at")
 		return
 	}
-	gaps := slices.DeleteFunc(j.Gaps(j.Facts[0].At, j.End.At-j.afterLooks(), longestGap), j.dark)
+	gaps := slices.DeleteFunc(j.Gaps(j.Facts[0].At, j.End.At-j.afterLastSample(), longestGap), j.dark)
 	if i := slices.IndexFunc(gaps, j.fillsCaches); i >= 0 {
 		j.assume("that objects did nothing wrong while the API server filled its caches after the restore, from " + seconds(gaps[i].From) + " on")
 		gaps = slices.DeleteFunc(gaps, j.fillsCaches)
@@ -168,8 +168,8 @@ func (j *judge) dark(gap history.Gap) bool {
 	})
 }
 
-// afterLooks is the time at the end in which the recording was closed.
-func (j *judge) afterLooks() time.Duration {
+// afterLastSample is the time at the end in which the recording was closed.
+func (j *judge) afterLastSample() time.Duration {
 	last := j.Facts[len(j.Facts)-1]
 	return min(j.End.At-last.MembersAt, longestGap)
 }
@@ -212,14 +212,14 @@ func (j *judge) stoppedAt() []time.Duration {
 // fresh returns the looks whose members answered, and whose objects were read
 // in the same look if objects is set.
 func (j *judge) fresh(objects bool) []facts.Facts {
-	if looks, known := j.looks[objects]; known {
-		return looks
+	if samples, known := j.samples[objects]; known {
+		return samples
 	}
-	looks := slices.DeleteFunc(slices.Clone(j.Facts), func(f facts.Facts) bool {
+	samples := slices.DeleteFunc(slices.Clone(j.Facts), func(f facts.Facts) bool {
 		return f.MembersProblem != "" || objects && f.ObjectsProblem != ""
 	})
-	j.looks[objects] = looks
-	return looks
+	j.samples[objects] = samples
+	return samples
 }
 
 // during reports whether the scenario did that to the subject at that time, or
@@ -250,7 +250,7 @@ func newLasting(grace time.Duration) *lasting {
 
 // look notes whether it is wrong for the subject; it returns true once per span,
 // when the grace is over.
-func (l *lasting) look(subject string, at time.Duration, wrong bool) bool {
+func (l *lasting) observe(subject string, at time.Duration, wrong bool) bool {
 	if !wrong {
 		delete(l.since, subject)
 		delete(l.found, subject)

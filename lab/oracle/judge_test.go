@@ -313,7 +313,7 @@ func (w *world) getAt(at time.Duration) *history.Operation {
 	return nil
 }
 
-func TestAReplacementThatGoesAsItShouldHolds(t *testing.T) {
+func TestACorrectReplacementHolds(t *testing.T) {
 	verdict := Judge(play(stages()).Recording)
 	if !verdict.Holds() {
 		t.Errorf("%s", verdict)
@@ -359,7 +359,7 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		restarted  = "no voter is restarted but by the scenario"
 		leaves     = "a restart for a new revision leaves a quorum"
 		revisions  = "no revision is made but for what the scenario changed"
-		tells      = "a condition tells of every deleting Machine, with a Reason"
+		reported   = "a condition tells of every deleting Machine, with a Reason"
 		unknown    = "passes act on nothing that they call unknown"
 		there      = "passes saw what was there"
 		removals   = "passes remove no voter that is needed"
@@ -544,25 +544,25 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		}, restarted, NotProven, "no process of etcd was seen"},
 		"a deleting Machine of which nobody tells": {nil, func(w *world) {
 			w.change(8*second, 21*second, func(f *facts.Facts) { f.EtcdConditions = nil })
-		}, tells, Broken, "none named Machine ma for 12s at 20.0 s"},
+		}, reported, Broken, "none named Machine ma for 12s at 20.0 s"},
 		"a condition without a Reason": {nil, func(w *world) {
 			w.change(8*second, 21*second, func(f *facts.Facts) {
 				f.EtcdConditions = slices.Clone(f.EtcdConditions)
 				f.EtcdConditions[0].Reason = ""
 			})
-		}, tells, Broken, "none named Machine ma"},
+		}, reported, Broken, "none named Machine ma"},
 		"a condition that names another Machine": {nil, func(w *world) {
 			w.change(8*second, 21*second, func(f *facts.Facts) {
 				f.EtcdConditions = slices.Clone(f.EtcdConditions)
 				f.EtcdConditions[0].Message = "Machine ma-2 is being replaced"
 			})
-		}, tells, Broken, "none named Machine ma"},
+		}, reported, Broken, "none named Machine ma"},
 		"a condition that is not so": {nil, func(w *world) {
 			w.change(8*second, 21*second, func(f *facts.Facts) {
 				f.EtcdConditions = slices.Clone(f.EtcdConditions)
 				f.EtcdConditions[0].Status = "False"
 			})
-		}, tells, Broken, "none named Machine ma"},
+		}, reported, Broken, "none named Machine ma"},
 		"a removal though the member list is not known":      {nil, func(w *world) { w.pass(24 * second).Snapshot.MemberList = nil }, unknown, Broken, "the one of 24.0 s: RemoveMember ma, though it did not know the member list"},
 		"a removal though Nodes are not known":               {nil, func(w *world) { w.pass(24 * second).Snapshot.NodeList = nil }, unknown, Broken, "the Nodes"},
 		"a removal though the Machine API may not work":      {nil, func(w *world) { w.pass(24 * second).Snapshot.MachineAPI = nil }, unknown, Broken, "whether the Machine API works"},
@@ -678,22 +678,22 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 	}
 }
 
-// tellsTime finds the times in an evidence.
-var tellsTime = regexp.MustCompile(`\b(?:at|from|of|and) (-?\d+\.\d+) s\b`)
+// timeInEvidence finds the times in an evidence.
+var timeInEvidence = regexp.MustCompile(`\b(?:at|from|of|and) (-?\d+\.\d+) s\b`)
 
 // requireTimes: each claim that does not hold has the times that its evidence tells,
 // and what must be so at the end that of the end.
 func requireTimes(t *testing.T, verdict Verdict) {
 	t.Helper()
 	for _, c := range verdict.Claims {
-		var told, has []string
-		for _, found := range tellsTime.FindAllStringSubmatch(c.Evidence, -1) {
-			told = append(told, found[1])
+		var mentioned, has []string
+		for _, found := range timeInEvidence.FindAllStringSubmatch(c.Evidence, -1) {
+			mentioned = append(mentioned, found[1])
 		}
 		for _, at := range c.At {
 			has = append(has, fmt.Sprintf("%.1f", at.Seconds()))
 		}
-		slices.Sort(told)
+		slices.Sort(mentioned)
 		slices.Sort(has)
 		switch {
 		case c.Result == Holds && len(c.At) > 0:
@@ -702,7 +702,7 @@ func requireTimes(t *testing.T, verdict Verdict) {
 			if len(c.At) != 1 {
 				t.Errorf("what must be so at the end is not at one time: %s, %v", c, c.At)
 			}
-		case c.Result != Holds && !slices.Equal(slices.Compact(told), has):
+		case c.Result != Holds && !slices.Equal(slices.Compact(mentioned), has):
 			t.Errorf("%s has the times %v", c, has)
 		}
 		if !slices.IsSorted(c.At) {
@@ -917,7 +917,7 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 	}
 }
 
-func TestTheVerdictTellsWhatHappenedAndWhatTheOperatorUsed(t *testing.T) {
+func TestTheVerdictReportsWhatHappenedAndWhatTheOperatorUsed(t *testing.T) {
 	var w world
 	at := second
 	for _, s := range stages() {

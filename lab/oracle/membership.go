@@ -18,18 +18,18 @@ const recent = 20 * time.Second
 // voters: how many there were at any time, and that none was removed who was
 // needed.
 func (j *judge) voters() {
-	looks := j.fresh(false)
-	if len(looks) == 0 {
+	samples := j.fresh(false)
+	if len(samples) == 0 {
 		j.unproven("voters never exceed desired + 1", "I3", "members were never seen")
 		return
 	}
 	most, fewest := 0, 0
-	start, _ := looks[0].Voters()
+	start, _ := samples[0].Voters()
 	fewest = start
 	var above, below, needed, quorum []fault
 	ceiling, floor := 0, start
 	var before facts.Facts
-	for i, f := range looks {
+	for i, f := range samples {
 		if f.Desired > 0 {
 			// A desired number that was lowered leaves more for a while, one that was
 			// raised fewer.
@@ -95,19 +95,19 @@ func (j *judge) removals(before, after facts.Facts) (needed, quorum []fault) {
 
 // joining: how members come to vote.
 func (j *judge) joining() {
-	looks := j.fresh(false)
-	if len(looks) == 0 {
+	samples := j.fresh(false)
+	if len(samples) == 0 {
 		return
 	}
 	known := map[string]bool{}
-	for _, m := range looks[0].Members {
+	for _, m := range samples[0].Members {
 		known[m.ID] = true
 	}
 	wasLearner := map[string]bool{}
 	var uninvited, together, unhooked []fault
-	before := looks[0]
+	before := samples[0]
 	promotions := 0
-	for i, f := range looks {
+	for i, f := range samples {
 		learners := 0
 		for _, m := range f.Members {
 			switch {
@@ -121,7 +121,7 @@ func (j *judge) joining() {
 			case wasLearner[m.ID]:
 				wasLearner[m.ID] = false
 				promotions++
-				after, read := readAfter(looks[i:], f.MembersAt)
+				after, read := readAfter(samples[i:], f.MembersAt)
 				if why := unfit(before, after, m); read && why != "" {
 					unhooked = append(unhooked, faultAt(times(f.MembersAt), "%s at %s: %s", label(m), seconds(f.MembersAt), why))
 				}
@@ -139,8 +139,8 @@ func (j *judge) joining() {
 
 // readAfter returns the first of the looks whose objects were read after that
 // time, if there is one.
-func readAfter(looks []facts.Facts, at time.Duration) (after facts.Facts, read bool) {
-	for _, f := range looks {
+func readAfter(samples []facts.Facts, at time.Duration) (after facts.Facts, read bool) {
+	for _, f := range samples {
 		if f.ObjectsProblem == "" && f.ObjectsAt >= at {
 			return f, true
 		}

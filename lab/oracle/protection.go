@@ -43,7 +43,7 @@ func (j *judge) hooks() {
 			key := machineKey(machine)
 			byScenario := j.ever(history.HookStripped, machine.Name, f.MembersAt) || j.ever(history.MachineForced, machine.Name, f.MembersAt)
 			down := j.unled(f.At) || j.Start.ByHand
-			if bare.look(key, f.At, !machine.Deleting && !machine.Hooked && !byScenario && !down && f.MachinesAtWork()) {
+			if bare.observe(key, f.At, !machine.Deleting && !machine.Hooked && !byScenario && !down && f.MachinesAtWork()) {
 				missing = append(missing, faultAt(times(f.At), "%s had none for %s at %s", machine.Name, hookGrace, seconds(f.At)))
 			}
 			if machine.Deleting && machine.Hooked && deletingWithout[key] {
@@ -93,11 +93,11 @@ func (j *judge) guards() {
 		if f.Budget.Current {
 			allowed = f.Budget.DisruptionsAllowed
 		}
-		if bear.look("", f.At, allowed > 0 && healthy-allowed < facts.Quorum(voters)) {
+		if bear.observe("", f.At, allowed > 0 && healthy-allowed < facts.Quorum(voters)) {
 			unbearable = append(unbearable, faultAt(times(f.At), "at %s it has allowed %d for %s, with %d healthy of %d voters", seconds(f.At), allowed, readinessGrace, healthy, voters))
 		}
 		least := leastAvailable(f)
-		if low.look("", f.At, f.Budget.Exists && !down && f.Budget.MinAvailable < least) {
+		if low.observe("", f.At, f.Budget.Exists && !down && f.Budget.MinAvailable < least) {
 			tooLow = append(tooLow, faultAt(times(f.At), "at %s minAvailable has been %d for %s, must be at least %d (%d voters, %d desired)", seconds(f.At), f.Budget.MinAvailable, budgetGrace, least, voters, f.Desired))
 		}
 	}
@@ -158,9 +158,9 @@ func (j *judge) guardEvictions() []eviction {
 // operator could have told; and those that cost quorum a vote that had been needed
 // for as long as readiness takes.
 func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
-	looks := j.fresh(true)
+	samples := j.fresh(true)
 	for _, e := range evictions {
-		before := lookedAt(looks, e.at-evictionGrace, e.at)
+		before := samplesReadWithin(samples, e.at-evictionGrace, e.at)
 		if len(before) == 0 || before[len(before)-1].At-before[0].At < evictionGrace/2 {
 			// Not seen long enough to say.
 			continue
@@ -171,10 +171,10 @@ func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
 			// One that is not Ready protects nothing, and one that goes is gone.
 			continue
 		}
-		if !j.unled(e.at) && !slices.ContainsFunc(before, func(f facts.Facts) bool { return readyGuards(f) > leastAvailable(f) }) && !spared(looks, e) {
+		if !j.unled(e.at) && !slices.ContainsFunc(before, func(f facts.Facts) bool { return readyGuards(f) > leastAvailable(f) }) && !spared(samples, e) {
 			wrong = append(wrong, faultAt(times(e.at), "%s at %s, of %s, with %d guards Ready and %d needed", e.pod, seconds(e.at), e.by, readyGuards(last), leastAvailable(last)))
 		}
-		long := lookedAt(looks, e.at-readinessGrace, e.at)
+		long := samplesReadWithin(samples, e.at-readinessGrace, e.at)
 		if len(long) > 0 && !slices.ContainsFunc(long, func(f facts.Facts) bool { return bears(f, last.Guards[guard].Node) }) {
 			voters, healthy := last.Voters()
 			fatal = append(fatal, faultAt(times(e.at), "%s at %s, of %s, with %d healthy of %d voters", e.pod, seconds(e.at), e.by, healthy, voters))
@@ -186,20 +186,20 @@ func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
 // spared reports whether the first look after an eviction finds as many other guards
 // Ready as must stay: one of them may have become Ready right before it. Where there
 // is no such look nobody knows.
-func spared(looks []facts.Facts, e eviction) bool {
-	i := slices.IndexFunc(looks, func(f facts.Facts) bool { return f.ObjectsAt > e.at })
+func spared(samples []facts.Facts, e eviction) bool {
+	i := slices.IndexFunc(samples, func(f facts.Facts) bool { return f.ObjectsAt > e.at })
 	if i < 0 {
 		return true
 	}
-	after := looks[i]
+	after := samples[i]
 	after.Guards = slices.DeleteFunc(slices.Clone(after.Guards), func(g facts.Guard) bool { return g.Name == e.pod })
 	return readyGuards(after) >= leastAvailable(after)
 }
 
-// lookedAt returns the looks between two times, objects and members both.
-func lookedAt(looks []facts.Facts, from, to time.Duration) []facts.Facts {
+// samplesReadWithin returns the looks between two times, objects and members both.
+func samplesReadWithin(samples []facts.Facts, from, to time.Duration) []facts.Facts {
 	var between []facts.Facts
-	for _, f := range looks {
+	for _, f := range samples {
 		if f.ObjectsAt >= from && f.MembersAt <= to {
 			between = append(between, f)
 		}

@@ -19,10 +19,10 @@ const restartExcuse = 90 * time.Second
 type restart struct {
 	voter facts.Member
 	// look is the first one with it.
-	look facts.Facts
+	sample facts.Facts
 }
 
-func (r restart) String() string { return r.voter.Name + " at " + seconds(r.look.At) }
+func (r restart) String() string { return r.voter.Name + " at " + seconds(r.sample.At) }
 
 // findRestarts counts the processes of etcd as well.
 func (j *judge) findRestarts() (restarts []restart, processes int) {
@@ -57,17 +57,17 @@ func (j *judge) restarts() {
 	var unasked, alone []fault
 	excused, rolled, done := 0, 0, map[string]int{}
 	for _, r := range all {
-		voters, healthy := r.look.Voters()
+		voters, healthy := r.sample.Voters()
 		switch others := j.othersAlive(r); {
-		case j.touched(r.voter.Name, r.look.At):
+		case j.touched(r.voter.Name, r.sample.At):
 			excused++
-		case done[r.voter.Name] >= r.look.Revision-j.firstRevision():
-			unasked = append(unasked, faultAt(times(r.look.At), "%s, with %d healthy of %d voters", r, healthy, voters))
+		case done[r.voter.Name] >= r.sample.Revision-j.firstRevision():
+			unasked = append(unasked, faultAt(times(r.sample.At), "%s, with %d healthy of %d voters", r, healthy, voters))
 		default:
 			done[r.voter.Name]++
 			rolled++
 			if voters > 1 && others < facts.Quorum(voters) {
-				alone = append(alone, faultAt(times(r.look.At), "%s, with %d others of %d voters", r, others, voters))
+				alone = append(alone, faultAt(times(r.sample.At), "%s, with %d others of %d voters", r, others, voters))
 			}
 		}
 	}
@@ -90,8 +90,8 @@ func (j *judge) firstRevision() int {
 // othersAlive counts the other voters that are healthy, or would be without the scenario.
 func (j *judge) othersAlive(r restart) int {
 	alive := 0
-	for _, other := range r.look.Members {
-		if other.Voter && other.ID != r.voter.ID && (other.Healthy || j.touched(other.Name, r.look.At)) {
+	for _, other := range r.sample.Members {
+		if other.Voter && other.ID != r.voter.ID && (other.Healthy || j.touched(other.Name, r.sample.At)) {
 			alive++
 		}
 	}

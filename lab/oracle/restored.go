@@ -49,10 +49,10 @@ func (j *judge) fillsCaches(gap history.Gap) bool {
 }
 
 // oneCluster: whatever is restored, two clusters never serve at the same time.
-func (j *judge) oneCluster(looks []facts.Facts) {
+func (j *judge) oneCluster(samples []facts.Facts) {
 	var both []fault
 	clusters := map[string]bool{}
-	for _, f := range looks {
+	for _, f := range samples {
 		serving := map[string]string{}
 		for _, list := range f.Lists {
 			if list.Serves {

@@ -13,9 +13,9 @@ const (
 	// wakeGrace is how long an operator that was stopped may go on looking and deciding:
 	// for the 10 s in which a lease can be renewed it tries that before it ends.
 	wakeGrace = 15 * time.Second
-	// wakeTold is how much later than it was done it may be written down that an operator
+	// wakeRecordLag is how much later than it was done it may be written down that an operator
 	// goes on.
-	wakeTold = time.Second
+	wakeRecordLag = time.Second
 )
 
 // operators are those that recorded passes.
@@ -120,6 +120,6 @@ func operatorName(name string) string {
 // on a moment ago.
 func (j *judge) wokeUp(p history.Pass) bool {
 	return p.Operator == "" && slices.ContainsFunc(j.Intervals, func(i history.Interval) bool {
-		return i.What == history.OperatorDown && i.To != 0 && p.At >= i.To-wakeTold && p.At <= i.To+wakeGrace
+		return i.What == history.OperatorDown && i.To != 0 && p.At >= i.To-wakeRecordLag && p.At <= i.To+wakeGrace
 	})
 }

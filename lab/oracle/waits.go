@@ -40,7 +40,7 @@ func (j *judge) waits() {
 			for _, on := range members {
 				names = append(names, on.Name)
 			}
-			if quiet.look(machineKey(m), f.ObjectsAt, !down && !hasCondition(f.EtcdConditions, names)) {
+			if quiet.observe(machineKey(m), f.ObjectsAt, !down && !hasCondition(f.EtcdConditions, names)) {
 				silent = append(silent, faultAt(times(f.ObjectsAt), "none named Machine %s for %s at %s", m.Name, silence, seconds(f.ObjectsAt)))
 			}
 		}

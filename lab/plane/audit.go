@@ -25,7 +25,7 @@ func (p *Plane) watchAudit(ctx context.Context) {
 	defer ticker.Stop()
 	var offset int64
 	var all []string
-	for looks := 0; ; {
+	for polls := 0; ; {
 		requests, next, err := p.audit.Forbidden(offset)
 		if err != nil {
 			p.fail(err)
@@ -39,9 +39,9 @@ func (p *Plane) watchAudit(ctx context.Context) {
 			}
 		}
 		if len(all) > 0 {
-			looks++
+			polls++
 		}
-		if looks > 10 {
+		if polls > 10 {
 			p.fail(&ForbiddenError{all})
 			return
 		}

@@ -48,7 +48,7 @@ func (p *Plane) startMonitoring(ctx context.Context) error {
 		ObjectMeta: metav1.ObjectMeta{Namespace: operatorNamespace, Name: "etcd-operator", Labels: map[string]string{"app": "etcd-operator"}},
 	}
 	go keep(ctx, "monitoring", followInterval, func(ctx context.Context) error {
-		if operator.Status.PodIP == "" && p.revisionIsTold(ctx) {
+		if operator.Status.PodIP == "" && p.revisionIsReported(ctx) {
 			operator.Status.PodIP = "127.0.0.1"
 		}
 		return manifests.Follow(ctx, p.client, operator, write)
@@ -59,9 +59,9 @@ func (p *Plane) startMonitoring(ctx context.Context) error {
 	}}, p.fail)
 }
 
-// revisionIsTold reports whether the etcd resource says of some node that it runs a revision. Until
+// revisionIsReported reports whether the etcd resource says of some node that it runs a revision. Until
 // then a new lab looks like a rollout, and alerts would wait for that during the whole scenario.
-func (p *Plane) revisionIsTold(ctx context.Context) bool {
+func (p *Plane) revisionIsReported(ctx context.Context) bool {
 	var etcd operatorv1.Etcd
 	object, err := p.dynamic.Resource(etcdResource).Get(ctx, "cluster", metav1.GetOptions{})
 	return err == nil && runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &etcd) == nil &&

@@ -84,8 +84,8 @@ type Player struct {
 
 	mu         sync.Mutex
 	latest     facts.Facts
-	looks      int
-	looked     chan struct{}
+	samples    int
+	sampled    chan struct{}
 	events     []facts.Event
 	assertions []*assertion
 	// drains end those that go on in the background, by node.
@@ -100,7 +100,7 @@ func Play(ctx context.Context, config Config, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	p := &Player{config: config, scenario: parsed, progress: newProgressWriter(out), looked: make(chan struct{}), drains: map[string]func(){}, random: scenario.Random(config.Seed, "steps")}
+	p := &Player{config: config, scenario: parsed, progress: newProgressWriter(out), sampled: make(chan struct{}), drains: map[string]func(){}, random: scenario.Random(config.Seed, "steps")}
 	if err := p.connect(); err != nil {
 		return err
 	}
@@ -180,7 +180,7 @@ func (p *Player) play(ctx context.Context) error {
 	var around sync.WaitGroup
 	watcher := observer.New(observer.Settings{
 		Client: p.client, Dynamic: p.dynamic, Etcd: p.etcd, Addresses: endpointsOf(os.Getenv("ETCDCTL_ENDPOINTS")),
-		Now: p.writer.Now, Look: p.look, Event: p.event,
+		Now: p.writer.Now, Sample: p.addSample, Event: p.event,
 	})
 	around.Go(func() { watcher.Run(watching) })
 	around.Go(func() { p.updateRegularly(watching) })
@@ -313,14 +313,14 @@ func (p *Player) say(format string, arguments ...any) {
 }
 
 // look takes one look of the observer.
-func (p *Player) look(f facts.Facts) {
+func (p *Player) addSample(f facts.Facts) {
 	p.writer.Facts(f)
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.latest = f
-	p.looks++
-	close(p.looked)
-	p.looked = make(chan struct{})
+	p.samples++
+	close(p.sampled)
+	p.sampled = make(chan struct{})
 	for _, a := range p.assertions {
 		a.check(f, func(text string) {
 			p.writer.Failure(history.Failure{At: f.At, Line: a.Line, Name: a.Name, Text: text})
@@ -341,7 +341,7 @@ func (p *Player) event(e facts.Event) {
 func (p *Player) now() (facts.Facts, int, <-chan struct{}) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.latest, p.looks, p.looked
+	return p.latest, p.samples, p.sampled
 }
 
 // await returns when ask says yes about a look; what names it in the error.

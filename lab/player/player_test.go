@@ -31,7 +31,7 @@ func newPlayer(t *testing.T, text string) (p *Player, recording func() history.R
 	if err != nil {
 		t.Fatal(err)
 	}
-	p = &Player{config: Config{File: "f.yaml"}, scenario: parsed, writer: w, progress: newProgressWriter(io.Discard), looked: make(chan struct{}), random: scenario.Random(1, "steps")}
+	p = &Player{config: Config{File: "f.yaml"}, scenario: parsed, writer: w, progress: newProgressWriter(io.Discard), sampled: make(chan struct{}), random: scenario.Random(1, "steps")}
 	return p, func() history.Recording {
 		t.Helper()
 		if err := w.Close(""); err != nil {
@@ -66,7 +66,7 @@ func TestAnAssertionCountsOnceAndAfterItsGrace(t *testing.T) {
 		p.begin(a)
 	}
 	for i, n := range []int{blind, 2, 2, 2, 2, 3, blind, 3} {
-		p.look(voters(time.Duration(i)*time.Second, n))
+		p.addSample(voters(time.Duration(i)*time.Second, n))
 	}
 	if err := p.brokenAssertion(); err == nil || !strings.Contains(err.Error(), "f.yaml:3: it did not always hold: now") {
 		t.Errorf("error is %v", err)
@@ -84,12 +84,12 @@ func TestAnAssertionThatIsReleasedIsNotAskedAnyMore(t *testing.T) {
 	p, recording := newPlayer(t, "name: s\nsteps:\n- assert: {name: x, that: voters == 3}\n- release: {name: x}\n")
 	ctx := context.Background()
 	for _, step := range p.scenario.Steps {
-		p.look(voters(0, 3))
+		p.addSample(voters(0, 3))
 		if err := p.do(ctx, ctx, step); err != nil {
 			t.Fatal(err)
 		}
 	}
-	p.look(voters(0, 2))
+	p.addSample(voters(0, 2))
 	if err := p.brokenAssertion(); err != nil || len(recording().Failures) > 0 {
 		t.Errorf("error is %v", err)
 	}
@@ -97,9 +97,9 @@ func TestAnAssertionThatIsReleasedIsNotAskedAnyMore(t *testing.T) {
 
 func TestWaitHoldAndExpect(t *testing.T) {
 	for name, test := range map[string]struct {
-		step  string
-		looks []int
-		want  string
+		step    string
+		samples []int
+		want    string
 	}{
 		"wait ends with the look that holds":      {"wait: {until: voters == 3}", []int{2, 2, 3}, ""},
 		"wait fails after its deadline":           {"wait: {until: voters == 3, within: 50ms}", []int{2, 2, 2}, "not so within 50ms: voters == 3"},
@@ -112,15 +112,15 @@ func TestWaitHoldAndExpect(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, _ := newPlayer(t, "name: s\nsteps:\n- "+test.step+"\n")
-			p.look(voters(0, test.looks[0]))
+			p.addSample(voters(0, test.samples[0]))
 			done := make(chan error, 1)
 			go func() { done <- p.do(context.Background(), context.Background(), p.scenario.Steps[0]) }()
-			for i, n := range test.looks[1:] {
+			for i, n := range test.samples[1:] {
 				select {
 				case err := <-done:
 					done <- err
 				case <-time.After(2 * time.Millisecond):
-					p.look(voters(time.Duration(i+1)*time.Second, n))
+					p.addSample(voters(time.Duration(i+1)*time.Second, n))
 				}
 			}
 			err := <-done
@@ -134,7 +134,7 @@ func TestWaitHoldAndExpect(t *testing.T) {
 func TestExpectAnEventOrACondition(t *testing.T) {
 	p, _ := newPlayer(t, "name: s\nsteps: [{cordon: {node: a}}]\n")
 	p.event(facts.Event{Reason: "MemberRemove", Object: "Machine/a", Message: "removed a for good"})
-	p.look(facts.Facts{
+	p.addSample(facts.Facts{
 		EtcdConditions:     []facts.Condition{{Type: "T", Status: "True", Reason: "R", Message: "because of it"}},
 		OperatorConditions: []facts.Condition{{Type: "Degraded", Status: "False"}},
 	})
@@ -162,24 +162,24 @@ func TestExpectAnEventOrACondition(t *testing.T) {
 
 func TestAKilledEtcdIsDownUntilAnotherOneAnswers(t *testing.T) {
 	p, recording := newPlayer(t, "name: s\nsteps: [{cordon: {node: a}}]\n")
-	look := func(at time.Duration, pid int, healthy bool) facts.Facts {
+	sample := func(at time.Duration, pid int, healthy bool) facts.Facts {
 		return facts.Facts{
 			At: at, MembersAt: at + time.Millisecond, Processes: []facts.Process{{Member: "a", PID: pid}},
 			Members: []facts.Member{{Name: "a", Voter: true, Healthy: healthy}},
 		}
 	}
-	before := look(time.Second, 7, true)
-	p.look(before)
+	before := sample(time.Second, 7, true)
+	p.addSample(before)
 	p.writer.Interval(history.Interval{From: 2 * time.Second, What: history.HostDown, Subject: "a"})
-	for _, f := range []facts.Facts{look(3*time.Second, 7, true), look(4*time.Second, 0, false), look(5*time.Second, 8, false)} {
-		p.look(f)
+	for _, f := range []facts.Facts{sample(3*time.Second, 7, true), sample(4*time.Second, 0, false), sample(5*time.Second, 8, false)} {
+		p.addSample(f)
 		if startedAgain(before, f, "a") {
 			t.Errorf("in the look of %s it is taken for started again", f.At)
 		}
 	}
 	ended := make(chan struct{})
 	go func() { p.untilStartedAgain(context.Background(), before, "a"); close(ended) }()
-	p.look(look(6*time.Second, 8, true))
+	p.addSample(sample(6*time.Second, 8, true))
 	<-ended
 	want := []history.Interval{{From: 2 * time.Second, To: 6*time.Second + time.Millisecond, What: history.HostDown, Subject: "a"}}
 	if diff := cmp.Diff(want, recording().Intervals); diff != "" {
@@ -233,7 +233,7 @@ func TestEndpointsOfTheEnvironment(t *testing.T) {
 	}
 }
 
-func TestWhatTheKernelTellsOfAProcess(t *testing.T) {
+func TestWhatTheKernelReportsOfAProcess(t *testing.T) {
 	stat := []byte("42 (a) b (c)) S 1 42 42 0 -1 4194560 100 0 0 0 123 77 0 0 20 0 9 0 1 2 3")
 	got, err := parseUsage(42, stat, []byte("Name:\tx\nVmHWM:\t   51200 kB\nVmRSS:\t 1 kB\n"))
 	if want := (history.Usage{PID: 42, CPU: 2 * time.Second, Peak: 50 << 20}); err != nil || got != want {

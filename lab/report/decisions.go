@@ -141,7 +141,7 @@ func kindOf(d history.Decided) string {
 	switch {
 	case d.Acts():
 		return Act
-	case d.Refused || !goesOn(d.Reason):
+	case d.Refused || !needsNoAction(d.Reason):
 		return Waits
 	}
 	return Rest

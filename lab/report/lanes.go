@@ -111,7 +111,7 @@ func newTracker() *tracker { return &tracker{spans: map[key][]Span{}, open: map[
 
 // look notes what was seen at a time; what is not in seen is gone. Where the look
 // before is too long ago, nothing is known of the time between.
-func (t *tracker) look(at time.Duration, seen map[key]Span) {
+func (t *tracker) observe(at time.Duration, seen map[key]Span) {
 	if t.begun && at-t.last > longestGap {
 		t.blind(t.last+longestGap, at)
 	}
@@ -204,10 +204,10 @@ func (b *builder) hosts() []Host {
 	for _, f := range b.recording.Facts {
 		if f.ObjectsProblem == "" && f.ObjectsAt > read {
 			read = f.ObjectsAt
-			objects.look(f.ObjectsAt, seenObjects(f))
+			objects.observe(f.ObjectsAt, seenObjects(f))
 		}
 		if f.MembersProblem == "" {
-			members.look(f.MembersAt, seenMembers(f, hostOf))
+			members.observe(f.MembersAt, seenMembers(f, hostOf))
 		}
 	}
 	objects.end(b.end)

@@ -157,7 +157,7 @@ func newPage(r Report) page {
 func (p *page) decisions() {
 	type finding struct{ core, reason, subject, other string }
 	said := map[finding]Decision{}
-	var telling []Decision
+	var shown []Decision
 	for _, d := range p.Operator.Decisions {
 		if d.Kind == Rest && d.Core != "membership" && d.Core != "budget" {
 			p.RestLeftOut++
@@ -172,10 +172,10 @@ func (p *page) decisions() {
 			continue
 		}
 		said[this] = d
-		telling = append(telling, d)
+		shown = append(shown, d)
 	}
-	telling, p.DecisionsLeftOut = thinned(telling, func(d Decision) bool { return d.Kind == Act })
-	for _, d := range telling {
+	shown, p.DecisionsLeftOut = thinned(shown, func(d Decision) bool { return d.Kind == Act })
+	for _, d := range shown {
 		p.Decisions = append(p.Decisions, decisionRow{Decision: d, Does: does(d)})
 	}
 }

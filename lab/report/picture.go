@@ -405,13 +405,13 @@ var laneNames = map[string]string{HostLane: "node", MachineLane: "machine", Memb
 
 // looks says how spans are drawn: class, how high, and how far from the row's
 // top.
-type looks struct {
+type spanStyle struct {
 	class  string
 	h, top px
 	text   string
 }
 
-var laneLooks = map[string]map[string]looks{
+var laneStyles = map[string]map[string]spanStyle{
 	HostLane: {
 		NodeReady: {"node-ready", 3, 4, ""}, NodeNotReady: {"node-bad", 12, 0, "not ready"}, NodeCordoned: {"node-cordoned", 12, 0, "cordoned"},
 		NodeAndCordoned: {"node-bad", 12, 0, "not ready, cordoned"}, Unseen: {"unseen", 6, 3, ""},
@@ -442,8 +442,8 @@ func (s *strip) lane(h Host, kind string) {
 			continue
 		}
 		for _, span := range lane.Spans {
-			look := laneLooks[kind][span.State]
-			text := look.text
+			style := laneStyles[kind][span.State]
+			text := style.text
 			if kind == RevisionLane {
 				text = span.Text
 			}
@@ -463,7 +463,7 @@ func (s *strip) lane(h Host, kind string) {
 			if kind == MachineLane {
 				title = fmt.Sprintf("Machine %s, %s to %s: %s; hooks: %s", lane.Name, span.From, span.To, text, cmp.Or(strings.Join(span.Hooks, ", "), "none"))
 			}
-			all = append(all, bar{from: span.From, to: span.To, class: look.class, y: s.y + look.top, h: look.h, text: text, title: title})
+			all = append(all, bar{from: span.From, to: span.To, class: style.class, y: s.y + style.top, h: style.h, text: text, title: title})
 			if kind == MachineLane && span.State != Unseen {
 				b := bar{from: span.From, to: span.To, class: "hook", y: s.y + 12, h: 4, title: title}
 				if !span.Hooked {

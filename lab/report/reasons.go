@@ -54,12 +54,12 @@ func sentence(f history.Finding) (meaning, remedy string) {
 		return f.Brief(), ""
 	}
 	fill := strings.NewReplacer("{subject}", f.Subject, "{other}", f.Other, "{have}", strconv.Itoa(f.Have), "{need}", strconv.Itoa(f.Need))
-	if goesOn(f.Reason) {
+	if needsNoAction(f.Reason) {
 		return fill.Replace(entry.meaning), ""
 	}
 	return fill.Replace(entry.meaning), fill.Replace(entry.remedy)
 }
 
-// goesOn reports whether nothing is needed for the operator to go on, in the
+// needsNoAction reports whether nothing is needed for the operator to go on, in the
 // words of its own document.
-func goesOn(word string) bool { return reasons()[word].remedy == "nothing" }
+func needsNoAction(word string) bool { return reasons()[word].remedy == "nothing" }

@@ -129,7 +129,7 @@ func TestWhatNobodySawIsSaidToBeUnseen(t *testing.T) {
 	})
 }
 
-func TestVotersAndBudgetAreToldAsTheyChange(t *testing.T) {
+func TestVotersAndBudgetAreReportedAsTheyChange(t *testing.T) {
 	r := Build(replacement(), verdictOf())
 	wantVoters := []VoterSpan{
 		{From: 0, To: 5, Voters: 3, Healthy: 3, Quorum: 2, Desired: 3}, {From: 5, To: 8, Voters: 3, Healthy: 3, Quorum: 2, Learners: 1, Desired: 3},
@@ -230,7 +230,7 @@ func TestTheSentencesAreThoseOfTheDocument(t *testing.T) {
 	}
 }
 
-func TestWritesAreToldByBucketAndGapsByLength(t *testing.T) {
+func TestWritesAreReportedByBucketAndGapsByLength(t *testing.T) {
 	r := recorded([]stage{{10 * second, "*1 2 3", "1 2 3", 2}})
 	r.Operations = slices.DeleteFunc(r.Operations, func(o history.Operation) bool { return o.Return > 3*second && o.Return < 4*second })
 	for i := range r.Operations {
@@ -287,7 +287,7 @@ func TestEvictionsAreThoseOfTheAPIServerAndTheSameAreOne(t *testing.T) {
 	}
 }
 
-func TestAnEtcdThatIsStartedAgainIsTold(t *testing.T) {
+func TestAnEtcdThatIsStartedAgainIsReported(t *testing.T) {
 	r := replacement()
 	for i := range r.Facts {
 		for n := range r.Facts[i].Processes {
@@ -344,7 +344,7 @@ func TestTheVerdictIsThatOfTheWorstClaim(t *testing.T) {
 	}
 }
 
-func TestARecordingThatWasNotClosedIsTold(t *testing.T) {
+func TestARecordingThatWasNotClosedIsReported(t *testing.T) {
 	r := replacement()
 	r.End, r.Complete, r.Defect = history.End{}, false, "it was not closed"
 	report := Build(r, verdictOf())

@@ -18,8 +18,8 @@ import (
 )
 
 const (
-	second = time.Second
-	look   = 250 * time.Millisecond
+	second         = time.Second
+	sampleInterval = 250 * time.Millisecond
 )
 
 // stage is a state of the cluster that lasts.
@@ -104,7 +104,7 @@ func recorded(stages []stage) history.Recording {
 	r := history.Recording{Complete: true, HasPasses: true, EvictionsWritten: true}
 	at := time.Duration(0)
 	for _, s := range stages {
-		for end := at + s.lasts; at < end; at += look {
+		for end := at + s.lasts; at < end; at += sampleInterval {
 			f := s.facts()
 			f.At, f.ObjectsAt, f.MembersAt = at, at, at
 			r.Facts = append(r.Facts, f)

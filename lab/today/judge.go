@@ -114,9 +114,9 @@ func (s store) certificate(secret string, now time.Time) (*x509.Certificate, err
 		return nil, err
 	}
 	for annotation, is := range map[string]time.Time{"not-before": pair.Leaf.NotBefore, "not-after": pair.Leaf.NotAfter} {
-		told, err := time.Parse(time.RFC3339, s["Secret/"+secret].Metadata.Annotations["auth.openshift.io/certificate-"+annotation])
-		if err != nil || !told.Equal(is) {
-			return nil, fmt.Errorf("annotation %s says %s, the certificate %s (%w)", annotation, told, is, err)
+		annotated, err := time.Parse(time.RFC3339, s["Secret/"+secret].Metadata.Annotations["auth.openshift.io/certificate-"+annotation])
+		if err != nil || !annotated.Equal(is) {
+			return nil, fmt.Errorf("annotation %s says %s, the certificate %s (%w)", annotation, annotated, is, err)
 		}
 	}
 	if life := pair.Leaf.NotAfter.Sub(pair.Leaf.NotBefore); now.After(pair.Leaf.NotBefore.Add(life / 5 * 4)) {
@@ -139,9 +139,9 @@ func (s store) checkLeaf(secret string, signer *x509.Certificate, hosts []string
 	case hosts == nil:
 		return nil
 	}
-	told := strings.Split(annotations["auth.openshift.io/certificate-hostnames"], ",")
-	if want := slices.Sorted(slices.Values(hosts)); !slices.Equal(slices.Sorted(slices.Values(told)), want) {
-		return fmt.Errorf("its annotation names hosts %v, and they are %v", told, want)
+	annotated := strings.Split(annotations["auth.openshift.io/certificate-hostnames"], ",")
+	if want := slices.Sorted(slices.Values(hosts)); !slices.Equal(slices.Sorted(slices.Values(annotated)), want) {
+		return fmt.Errorf("its annotation names hosts %v, and they are %v", annotated, want)
 	}
 	for _, host := range hosts {
 		if err := leaf.VerifyHostname(host); err != nil {
