@@ -199,7 +199,7 @@ func TestEachDecisionHasItsMutants(t *testing.T) {
 	}
 }
 
-func TestEachMutantStandsUnderTheRuleNearestToIt(t *testing.T) {
+func TestEachMutantBelongsToTheRuleNearestToIt(t *testing.T) {
 	code := head + `
 // find keeps rule R3 for a list.
 func find(l list) int {

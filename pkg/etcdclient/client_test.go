@@ -367,7 +367,7 @@ func TestAnAbsurdNumberOfMembersIsAskedInTurns(t *testing.T) {
 }
 
 // A cluster at rest is asked often, and each call is work for it.
-func TestWhatAnyMemberCanTellIsAskedOfOne(t *testing.T) {
+func TestWhatAnyMemberKnowsIsAskedOfOne(t *testing.T) {
 	const first, second, third = "https://192.0.2.1:2379", "https://192.0.2.2:2379", "https://192.0.2.3:2379"
 	for name, test := range map[string]struct {
 		endpoints []string

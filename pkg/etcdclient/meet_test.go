@@ -22,7 +22,7 @@ func pairOf(t *testing.T, p etcdclienttest.Pair) tls.Certificate {
 }
 
 // With TLS 1.3 each of these handshakes ends well for the client.
-func TestMeetTellsWhoIsTrustedAndWhatIsPresented(t *testing.T) {
+func TestMeetReportsWhoIsTrustedAndWhatIsPresented(t *testing.T) {
 	trusted, stranger := etcdclienttest.NewAuthority(t), etcdclienttest.NewAuthority(t)
 	own := pairOf(t, trusted.Issue(t, "member", net.IPv4(127, 0, 0, 1)))
 	known := x509.NewCertPool()

@@ -237,7 +237,7 @@ func TestTheOrderOfFactsNeverMatters(t *testing.T) {
 }
 
 // D3.
-func TestADatabaseThatFillsUpIsToldBesideTheBackups(t *testing.T) {
+func TestADatabaseThatFillsUpIsShownBesideTheBackups(t *testing.T) {
 	in := input()
 	in.Objects.Etcd.Value.Status.Conditions = []operatorv1.OperatorCondition{
 		{Type: "EtcdBackupsCurrent", Message: "a: last good backup x\nb: last good backup y"}, {Type: "EtcdDatabaseFillsUp", Message: "the database is full in 6 days"},

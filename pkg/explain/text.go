@@ -71,11 +71,11 @@ func withRemedy(sentence, unblock string) string {
 }
 
 func remedy(unblock string) string {
-	why, goesOn := strings.CutPrefix(unblock, nothingToDo+": ")
+	why, needsNoAction := strings.CutPrefix(unblock, nothingToDo+": ")
 	switch {
 	case unblock == nothingToDo || unblock == "":
 		return ""
-	case goesOn:
+	case needsNoAction:
 		return "no need to act: " + why
 	}
 	return "to unblock: " + unblock

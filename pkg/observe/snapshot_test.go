@@ -253,7 +253,7 @@ func TestANodeIsGoneOnlyIfThatIsKnown(t *testing.T) {
 	}
 }
 
-func TestAPodSaysOnlyWhatItsKubeletTold(t *testing.T) {
+func TestAPodSaysOnlyWhatItsKubeletReported(t *testing.T) {
 	pod := corev1.Pod{ObjectMeta: meta("etcd-n", "app=etcd")}
 	pods := func(change func(*corev1.Pod)) List[corev1.Pod] {
 		p := pod.DeepCopy()
@@ -549,7 +549,7 @@ func TestTheBudgetCountsInPods(t *testing.T) {
 }
 
 // What was computed for other pods, or for some of the guards, would let an install begin while drains still pass (R8.2).
-func TestABudgetOfOtherPodsTellsNothingOfGuards(t *testing.T) {
+func TestABudgetOfOtherPodsSaysNothingAboutGuards(t *testing.T) {
 	for name, test := range map[string]struct {
 		selector *metav1.LabelSelector
 		observed bool

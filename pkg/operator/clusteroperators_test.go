@@ -53,17 +53,17 @@ func TestADefragmentationIsNoProgressOfTheCluster(t *testing.T) {
 	say := func(conditionType string, because reason.Reason) operatorv1.OperatorCondition {
 		return operatorv1.OperatorCondition{Type: conditionType, Status: operatorv1.ConditionTrue, Reason: string(because)}
 	}
-	told := []operatorv1.OperatorCondition{
+	reported := []operatorv1.OperatorCondition{
 		say("DefragControllerProgressing", reason.Defragmenting), say("DefragControllerDegraded", reason.DefragmentationFailed),
 		say("GuardControllerProgressing", reason.DrainsWaitForDefragmentation), say("InstallerControllerProgressing", reason.WaitingForDefragmentation),
 	}
-	client := withoutDefragmentation{v1helpers.NewFakeOperatorClient(&operatorv1.OperatorSpec{}, &operatorv1.OperatorStatus{Conditions: slices.Clone(told)}, nil)}
+	client := withoutDefragmentation{v1helpers.NewFakeOperatorClient(&operatorv1.OperatorSpec{}, &operatorv1.OperatorStatus{Conditions: slices.Clone(reported)}, nil)}
 	_, got, _, err := client.GetOperatorState()
-	if diff := cmp.Diff([]operatorv1.OperatorCondition{told[1], told[3]}, got.Conditions); diff != "" || err != nil {
+	if diff := cmp.Diff([]operatorv1.OperatorCondition{reported[1], reported[3]}, got.Conditions); diff != "" || err != nil {
 		t.Errorf("%v (-want +got):\n%s", err, diff)
 	}
-	told[2].Reason = string(reason.DrainsWaitForMachine)
-	client = withoutDefragmentation{v1helpers.NewFakeOperatorClient(&operatorv1.OperatorSpec{}, &operatorv1.OperatorStatus{Conditions: slices.Clone(told)}, nil)}
+	reported[2].Reason = string(reason.DrainsWaitForMachine)
+	client = withoutDefragmentation{v1helpers.NewFakeOperatorClient(&operatorv1.OperatorSpec{}, &operatorv1.OperatorStatus{Conditions: slices.Clone(reported)}, nil)}
 	if _, got, _, _ := client.GetOperatorState(); len(got.Conditions) != 3 {
 		t.Errorf("drains that wait for a Machine are left out: %+v", got.Conditions)
 	}

@@ -94,14 +94,14 @@ var statuses = [...]facts.NodeStatus{
 	landed:          {Current: latestRevision - 1, Target: latestRevision, Installing: no},
 	installerLeft:   {Current: latestRevision, Installing: yes},
 	rolledBack:      {Current: latestRevision, Installing: no},
-	untold:          {Installing: no},
+	unreported:      {Installing: no},
 	unfit:           {Current: latestRevision - 1, Installing: no, Unfit: true},
 }
 
 // podRevisions are those that etcd pods are of.
 var podRevisions = [...]int{
 	noStatus: latestRevision, atLatest: latestRevision, behind: latestRevision - 1, inFlight: latestRevision - 1, inFlightToOlder: latestRevision - 2,
-	landed: latestRevision, installerLeft: latestRevision, rolledBack: latestRevision - 1, untold: latestRevision, unfit: latestRevision - 1,
+	landed: latestRevision, installerLeft: latestRevision, rolledBack: latestRevision - 1, unreported: latestRevision, unfit: latestRevision - 1,
 }
 
 var appliedIndex = [...]uint64{inSync: highestIndex, lagAtLimit: highestIndex - lagLimit, lagBeyondLimit: highestIndex - lagLimit - 1, indexUnknown: 0}

@@ -67,7 +67,7 @@ func dimensions() []dimension {
 			func(w *world) { w.hosts[0].revision = landed },
 			func(w *world) { w.hosts[0].revision = installerLeft },
 			func(w *world) { w.hosts[0].revision = rolledBack },
-			func(w *world) { w.hosts[0].revision = untold },
+			func(w *world) { w.hosts[0].revision = unreported },
 			func(w *world) { w.hosts[0].revision = unfit },
 			func(w *world) {
 				for i := range w.n {

@@ -20,14 +20,14 @@ func blocksUpgrade(w *world, t *tally, j int) bool {
 	}
 	after := *w
 	after.versionCurrent = yes
-	votes, _ := t.stands(w, j)
+	votes, _ := t.residents(w, j)
 	h := &w.hosts[j]
 	old := w.revisionKnown && h.present() && pods[h.pod].Present == yes && podRevisions[h.revision] < latestRevision
 	return guardsJudgeable(&after, t) && (h.guard == guardFinished || votes < 0 && (t.voters < w.desired || old))
 }
 
 // stands tells who lives on host j's node: a voter (its index, else -1), or a started learner that stays.
-func (t *tally) stands(w *world, j int) (votes int, stays bool) {
+func (t *tally) residents(w *world, j int) (votes int, stays bool) {
 	votes = -1
 	for i := 0; i < w.n; i++ {
 		h := &w.hosts[i]
@@ -65,7 +65,7 @@ func wantedGuard(w *world, t *tally, j int) guardVerdict {
 	if w.guardList != yes || w.memberList != yes {
 		return keep
 	}
-	votes, stays := t.stands(w, j)
+	votes, stays := t.residents(w, j)
 	switch {
 	case h.guard == noGuard && (votes >= 0 || stays) && h.present() && !h.cordoned && w.budget.present != unknown:
 		return guardVerdict{must: guard.PodCreate}
@@ -105,7 +105,7 @@ func wantedGuard(w *world, t *tally, j int) guardVerdict {
 func (t *tally) guardedVotesBeside(w *world, j int) int {
 	count := 0
 	for k := 0; k < w.n; k++ {
-		if votes, _ := t.stands(w, k); k != j && k != w.planned && votes >= 0 && t.healthy[votes] && w.hosts[k].guard.ready() {
+		if votes, _ := t.residents(w, k); k != j && k != w.planned && votes >= 0 && t.healthy[votes] && w.hosts[k].guard.ready() {
 			count++
 		}
 	}
@@ -122,14 +122,14 @@ func (w *world) budgetClosed() bool {
 // each other. Where it is not known whether the node is cordoned, drains are held back all the same.
 func mayRemake(w *world, t *tally, j int) bool {
 	h := &w.hosts[j]
-	if votes, _ := t.stands(w, j); votes < 0 || h.guard != guardOutdated && h.guard != guardOutdatedNotReady {
+	if votes, _ := t.residents(w, j); votes < 0 || h.guard != guardOutdated && h.guard != guardOutdatedNotReady {
 		return false
 	}
 	if h.node == nodeAbsent || h.cordoned && h.present() || w.planned >= 0 || w.memberList != yes || !guardsJudgeable(w, t) {
 		return false
 	}
 	for k := 0; k < w.n; k++ {
-		votes, _ := t.stands(w, k)
+		votes, _ := t.residents(w, k)
 		g := w.hosts[k].guard
 		if k == j || votes < 0 {
 			continue
@@ -154,7 +154,7 @@ func remakeNeeds(w *world, t *tally) int {
 // votesBeside counts the voters on other nodes than host j's that are healthy, and those that may be.
 func (t *tally) votesBeside(w *world, j int) (healthyOnes, possible int) {
 	for k := 0; k < w.n; k++ {
-		votes, _ := t.stands(w, k)
+		votes, _ := t.residents(w, k)
 		if k == j || votes < 0 {
 			continue
 		}
@@ -252,7 +252,7 @@ func (t *tally) guardsWithoutVote(w *world) int {
 	count := 0
 	for j := 0; j < w.n; j++ {
 		h := &w.hosts[j]
-		votes, stays := t.stands(w, j)
+		votes, stays := t.residents(w, j)
 		if votes >= 0 && t.healthy[votes] {
 			continue
 		}
@@ -268,7 +268,7 @@ func (t *tally) guardsWithoutVote(w *world) int {
 // guardComes: a guard is made on host j's node, or would be if the node could be read.
 func (t *tally) guardComes(w *world, j int) bool {
 	h := &w.hosts[j]
-	votes, stays := t.stands(w, j)
+	votes, stays := t.residents(w, j)
 	return h.guard == noGuard && (votes >= 0 || stays) && h.node != nodeAbsent && !(h.cordoned && h.present())
 }
 

@@ -128,7 +128,7 @@ func (c *checker) checkIgnoredHooks(w *world, t *tally, d *hook.Decision) {
 	for j := 0; j < w.n; j++ {
 		if w.hosts[j].namesNodeOfFirst {
 			want++
-			c.checkToldOfNodeRef(w, j, d)
+			c.checkNodeRefIsReported(w, j, d)
 		}
 	}
 	for j := 0; j < w.n; j++ {
@@ -148,7 +148,7 @@ func (c *checker) checkIgnoredHooks(w *world, t *tally, d *hook.Decision) {
 	}
 }
 
-func (c *checker) checkToldOfNodeRef(w *world, j int, d *hook.Decision) {
+func (c *checker) checkNodeRefIsReported(w *world, j int, d *hook.Decision) {
 	for k := range d.Warnings {
 		if v := &d.Warnings[k]; v.Reason == reason.NodeRefContradicted && v.Machine == w.machineName(j) && v.Other == nodeNames[w.names[0]] {
 			return

@@ -19,7 +19,7 @@ func mayCreate(w *world, t *tally) bool {
 		if h.present() && votes == no && (h.pod == podAbsent || (h.pod == podReady || h.pod == podNotReady) && t.hostsNobody(w, j)) {
 			return true
 		}
-		if w.revisionKnown && votes == yes && !h.revision.toldLatest() {
+		if w.revisionKnown && votes == yes && !h.revision.reportedLatest() {
 			return true
 		}
 	}
@@ -53,11 +53,11 @@ func needsInstall(w *world, t *tally, j int) bool {
 	case h.revision.targetSet():
 		return true
 	case !w.revisionKnown:
-		return h.revision != untold || lost
+		return h.revision != unreported || lost
 	case h.present() && h.pod != podAbsent && h.pod != podUnknown:
 		return h.revision.older() || h.revision == rolledBack
 	default:
-		return h.revision.older() || h.revision == untold || lost
+		return h.revision.older() || h.revision == unreported || lost
 	}
 }
 
@@ -311,7 +311,7 @@ func (c *checker) checkStable(w *world, d *rollout.Decision) {
 		}
 		statuses++
 		lost := h.machine == deleting && (h.node == nodeNotReady && (h.hasNodeRef() || !h.noMachineAddress) || h.node == nodeAbsent && h.hasNodeRef())
-		if !h.revision.toldLatest() && !lost {
+		if !h.revision.reportedLatest() && !lost {
 			want = no
 		}
 	}

@@ -126,7 +126,7 @@ const (
 	installerLeft
 	// rolledBack: runs an older revision than its status says; untold: runs the latest one, which its status does not say.
 	rolledBack
-	untold
+	unreported
 	// unfit: behind, and no install can begin there now.
 	unfit
 )
@@ -135,8 +135,8 @@ func (r revisionState) older() bool { return r == behind || r == unfit }
 
 func (r revisionState) targetSet() bool { return r == inFlight || r == inFlightToOlder || r == landed }
 
-// toldLatest: the node status, if any, says that the node runs the latest revision and takes no other.
-func (r revisionState) toldLatest() bool { return !r.older() && r != untold && !r.targetSet() }
+// reportedLatest: the node status, if any, says that the node runs the latest revision and takes no other.
+func (r revisionState) reportedLatest() bool { return !r.older() && r != unreported && !r.targetSet() }
 
 // installs: an install may go on, as far as is known.
 func (r revisionState) installs() bool { return r.targetSet() || r == installerLeft || r == noStatus }

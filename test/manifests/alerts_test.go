@@ -123,19 +123,19 @@ var (
 )
 
 // test/integration/etcd asks members for the metrics of etcd.
-func TestMetricsThatMonitoringNamesAreTold(t *testing.T) {
-	told := backup.Metrics(t.TempDir()) + " " + targetconfig.Heartbeat.FQName()
+func TestMetricsThatMonitoringNamesAreExposed(t *testing.T) {
+	exposed := backup.Metrics(t.TempDir()) + " " + targetconfig.Heartbeat.FQName()
 	descriptions := make(chan *componentmetrics.Desc, 100)
 	metrics.New(&passtest.Source{}, passtest.Cache()).DescribeWithStability(descriptions)
 	close(descriptions)
 	for d := range descriptions {
-		told += " " + d.String()
+		exposed += " " + d.String()
 	}
 	for _, m := range certs.Metrics {
-		told += " " + m.FQName()
+		exposed += " " + m.FQName()
 	}
 	for _, r := range rules(t) {
-		told += " " + r.Record
+		exposed += " " + r.Record
 	}
 	files, err := filepath.Glob(filepath.Join("..", "..", "manifests", "0000_90_*"))
 	if err != nil {
@@ -145,7 +145,7 @@ func TestMetricsThatMonitoringNamesAreTold(t *testing.T) {
 	for _, file := range files {
 		for _, name := range ourMetric.FindAllString(text(t, "manifests", filepath.Base(file)), -1) {
 			named++
-			if !regexp.MustCompile(`\b` + name + `\b`).MatchString(told) {
+			if !regexp.MustCompile(`\b` + name + `\b`).MatchString(exposed) {
 				t.Errorf("%s names %s, which nobody tells", filepath.Base(file), name)
 			}
 		}

@@ -122,10 +122,10 @@ func (w *world) hostMoves(s *state, t *truth, i int, out []step) []step {
 		}
 	}
 	if c.node && c.ready && !c.kubeletWorks() {
-		out = w.step(s, out, nodeSilenceIsTold, i, func(n *state) { n.slots[i].ready = false })
+		out = w.step(s, out, nodeSilenceIsReported, i, func(n *state) { n.slots[i].ready = false })
 	}
 	if c.guard == guardRunning && !c.guardDeleting && c.kubeletWorks() && c.guardReady != c.readyz() {
-		out = w.step(s, out, guardReadinessIsTold, i, func(n *state) { n.slots[i].guardReady = c.readyz() })
+		out = w.step(s, out, guardReadinessIsReported, i, func(n *state) { n.slots[i].guardReady = c.readyz() })
 	}
 	if c.cut != notCut && c.cut != withoutData {
 		out = w.step(s, out, cutHeals, i, func(n *state) { n.slots[i].cut = notCut })
@@ -151,13 +151,13 @@ func (c *slot) restartWithTarget() {
 
 // installIsDone: what runs and is ready counts.
 func (c *slot) installIsDone() {
-	c.current, c.target, c.untold, c.landed, c.bad = c.target, noRevision, false, false, false
+	c.current, c.target, c.unreported, c.landed, c.bad = c.target, noRevision, false, false, false
 }
 
 // forgetInstall: without an installer pod, nothing is left of an install of which no node status tells.
 func (c *slot) forgetInstall() {
-	if c.untold && !c.landed {
-		c.target, c.untold, c.bad = noRevision, false, false
+	if c.unreported && !c.landed {
+		c.target, c.unreported, c.bad = noRevision, false, false
 	}
 }
 
@@ -192,10 +192,10 @@ func (w *world) machineControllerMoves(s *state, t *truth, i int, out []step) []
 		})
 	}
 	if gone && c.host == noHost && c.node {
-		out = w.step(s, out, nodeGoes, i, func(n *state) { n.slots[i].loseNode() })
+		out = w.step(s, out, nodeIsRemoved, i, func(n *state) { n.slots[i].loseNode() })
 	}
 	if gone && c.host == noHost && !c.node {
-		out = w.step(s, out, machineGoes, i, func(n *state) { n.loseMachine(i) })
+		out = w.step(s, out, machineIsRemoved, i, func(n *state) { n.loseMachine(i) })
 	}
 	return out
 }
@@ -311,7 +311,7 @@ func (w *world) peopleMoves(s *state, t *truth, i int, out []step) []step {
 		out = w.step(s, out, exclusionIsTakenBack, i, func(n *state) { n.slots[i].excluded = false })
 	}
 	if c.heldBy {
-		out = w.step(s, out, foreignHookGoes, i, func(n *state) { n.slots[i].heldBy = false })
+		out = w.step(s, out, foreignHookIsRemoved, i, func(n *state) { n.slots[i].heldBy = false })
 	}
 	return out
 }

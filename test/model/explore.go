@@ -92,15 +92,15 @@ type exploration struct {
 	cited       map[citation]uint64
 	violation   *violation
 	// found is the number of states, told the trace of the violation; they remain when the states are forgotten.
-	found uint32
-	told  string
+	found          uint32
+	violationTrace string
 }
 
 // forget drops the states, which take most of the memory, and keeps what is reported.
 func (x *exploration) forget() {
 	x.found = x.states.count
 	if x.violation != nil {
-		x.told = x.trace()
+		x.violationTrace = x.trace()
 	}
 	x.states, x.parents, x.edges, x.offsets, x.flags = nil, nil, nil, nil, nil
 }

@@ -59,7 +59,7 @@ func exploreAll(t *testing.T, worlds []*world, least uint64) []*exploration {
 		states += uint64(x.found)
 		transitions += x.transitions
 		if x.violation != nil {
-			t.Errorf("%s\n%s", x.violation.what, x.told)
+			t.Errorf("%s\n%s", x.violation.what, x.violationTrace)
 		}
 	}
 	t.Logf("%-58s %10d %12d", "all", states, transitions)

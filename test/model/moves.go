@@ -35,14 +35,14 @@ const (
 	installIsDone
 	learnerStarts
 	learnerCatchesUp
-	nodeSilenceIsTold
-	guardReadinessIsTold
+	nodeSilenceIsReported
+	guardReadinessIsReported
 	evictionsAreComputed
 	drainBegins
 	drainEvictsGuard
 	hostIsDestroyed
-	nodeGoes
-	machineGoes
+	nodeIsRemoved
+	machineIsRemoved
 	machineFails
 	deadMachineIsDeleted
 	leftNodeIsDeleted
@@ -58,7 +58,7 @@ const (
 	apiServerRolls
 	revisionIsCorrected
 	exclusionIsTakenBack
-	foreignHookGoes
+	foreignHookIsRemoved
 	factIsKnownAgain
 	defragmentationBegins
 	defragmentationEnds
@@ -116,42 +116,42 @@ var moveWords = [moveKinds]string{
 	opDefragment:        "operator: take the lock, and ask % to defragment",
 	opUnlock:            "operator: give back the lock",
 
-	machineAppears:        "a replacement machine % appears",
-	hostComesUp:           "host % comes up and its node appears",
-	nodeIsLinked:          "machine % gets its nodeRef",
-	installLands:          "the installer pod replaces the etcd pod of %",
-	installerIsGone:       "the deleted installer pod on % is gone",
-	etcdComesBack:         "etcd on % comes back",
-	installIsDone:         "the install on % is noted as done",
-	learnerStarts:         "learner % starts",
-	learnerCatchesUp:      "learner % has caught up",
-	nodeSilenceIsTold:     "node % is told NotReady",
-	guardReadinessIsTold:  "the readiness of the guard on % is told",
-	evictionsAreComputed:  "the disruption controller computes what is allowed",
-	drainBegins:           "the machine controller cordons node % to drain it",
-	drainEvictsGuard:      "the machine controller has drained %",
-	hostIsDestroyed:       "the machine controller destroys host %",
-	nodeGoes:              "node % goes",
-	machineGoes:           "machine % goes",
-	machineFails:          "machine % is told Failed",
-	deadMachineIsDeleted:  "a health check deletes machine %",
-	leftNodeIsDeleted:     "a person deletes node %, as told",
-	orphanIsRemovedByHand: "a person removes the healthy orphan %, as told",
-	backOffPasses:         "the pause before the hook of % is written again ends",
-	upkeepEvictsGuard:     "an upgrade has drained %",
-	upkeepReboots:         "an upgrade reboots %",
-	rebootEnds:            "% is back from its reboot",
-	upkeepEnds:            "an upgrade uncordons %",
-	timePasses:            "time passes for %",
-	probePeriodPasses:     "a probe period passes for %",
-	cutHeals:              "% is reachable again",
-	apiServerRolls:        "the API server on % takes the current etcd-endpoints",
-	revisionIsCorrected:   "a person corrects what broke the revision",
-	exclusionIsTakenBack:  "a person takes back that % is excluded from draining",
-	foreignHookGoes:       "the owner of the other hook on machine % removes it",
-	factIsKnownAgain:      "what could not be read is readable again",
-	defragmentationBegins: "% begins to defragment",
-	defragmentationEnds:   "% has defragmented",
+	machineAppears:           "a replacement machine % appears",
+	hostComesUp:              "host % comes up and its node appears",
+	nodeIsLinked:             "machine % gets its nodeRef",
+	installLands:             "the installer pod replaces the etcd pod of %",
+	installerIsGone:          "the deleted installer pod on % is gone",
+	etcdComesBack:            "etcd on % comes back",
+	installIsDone:            "the install on % is noted as done",
+	learnerStarts:            "learner % starts",
+	learnerCatchesUp:         "learner % has caught up",
+	nodeSilenceIsReported:    "node % is told NotReady",
+	guardReadinessIsReported: "the readiness of the guard on % is told",
+	evictionsAreComputed:     "the disruption controller computes what is allowed",
+	drainBegins:              "the machine controller cordons node % to drain it",
+	drainEvictsGuard:         "the machine controller has drained %",
+	hostIsDestroyed:          "the machine controller destroys host %",
+	nodeIsRemoved:            "node % goes",
+	machineIsRemoved:         "machine % goes",
+	machineFails:             "machine % is told Failed",
+	deadMachineIsDeleted:     "a health check deletes machine %",
+	leftNodeIsDeleted:        "a person deletes node %, as told",
+	orphanIsRemovedByHand:    "a person removes the healthy orphan %, as told",
+	backOffPasses:            "the pause before the hook of % is written again ends",
+	upkeepEvictsGuard:        "an upgrade has drained %",
+	upkeepReboots:            "an upgrade reboots %",
+	rebootEnds:               "% is back from its reboot",
+	upkeepEnds:               "an upgrade uncordons %",
+	timePasses:               "time passes for %",
+	probePeriodPasses:        "a probe period passes for %",
+	cutHeals:                 "% is reachable again",
+	apiServerRolls:           "the API server on % takes the current etcd-endpoints",
+	revisionIsCorrected:      "a person corrects what broke the revision",
+	exclusionIsTakenBack:     "a person takes back that % is excluded from draining",
+	foreignHookIsRemoved:     "the owner of the other hook on machine % removes it",
+	factIsKnownAgain:         "what could not be read is readable again",
+	defragmentationBegins:    "% begins to defragment",
+	defragmentationEnds:      "% has defragmented",
 
 	faultDeletion:           "a person deletes machine %",
 	faultHostDeath:          "host % dies",

@@ -161,19 +161,19 @@ func (w *world) runInstallers(s *state, d *rollout.Decision, out []step) []step 
 	targets := 0
 	for i := range w.slots {
 		c := &s.slots[i]
-		told := c.target != noRevision && !c.untold
-		if told {
+		reported := c.target != noRevision && !c.unreported
+		if reported {
 			targets++
 		}
 		switch answer := answers[i]; {
-		case answer == rollout.MayStart && told:
-			out = w.step(s, out, opStopInstaller, i, func(n *state) { n.slots[i].untold = true })
+		case answer == rollout.MayStart && reported:
+			out = w.step(s, out, opStopInstaller, i, func(n *state) { n.slots[i].unreported = true })
 		case answer == rollout.MayStart && c.installer == noInstaller, answer == rollout.MayGoOn && c.installer == noInstaller && (!c.landed || c.etcd == noProcess):
 			out = w.step(s, out, opMakeInstaller, i, func(n *state) {
 				c := &n.slots[i]
-				c.target, c.untold, c.landed, c.bad, c.installer = latestRevision, answer == rollout.MayStart, false, n.latestBad, installerRuns
+				c.target, c.unreported, c.landed, c.bad, c.installer = latestRevision, answer == rollout.MayStart, false, n.latestBad, installerRuns
 			})
-		case answer != rollout.MayStart && answer != rollout.MayGoOn && (told || c.installer == installerRuns):
+		case answer != rollout.MayStart && answer != rollout.MayGoOn && (reported || c.installer == installerRuns):
 			out = w.step(s, out, opStopInstaller, i, func(n *state) { n.slots[i].stopInstall() })
 		}
 	}
@@ -181,7 +181,7 @@ func (w *world) runInstallers(s *state, d *rollout.Decision, out []step) []step 
 		i := slotOfNode(d.Next)
 		out = w.step(s, out, opInstall, i, func(n *state) {
 			c := &n.slots[i]
-			c.target, c.untold, c.landed, c.bad = latestRevision, false, false, n.latestBad
+			c.target, c.unreported, c.landed, c.bad = latestRevision, false, false, n.latestBad
 		})
 	}
 	return out
@@ -189,7 +189,7 @@ func (w *world) runInstallers(s *state, d *rollout.Decision, out []step) []step 
 
 // stopInstall deletes the installer pod, if there is one, and clears the target.
 func (c *slot) stopInstall() {
-	c.untold = c.target != noRevision
+	c.unreported = c.target != noRevision
 	if c.installer == installerRuns {
 		c.installer = installerEnds
 	}

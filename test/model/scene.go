@@ -93,7 +93,7 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 		}
 		if c.node {
 			status := facts.NodeStatus{Node: nodeNames[i], Current: int(c.current), Installing: facts.Known(c.installer != noInstaller)}
-			if !c.untold {
+			if !c.unreported {
 				status.Target = int(c.target)
 			}
 			statuses = append(statuses, status)

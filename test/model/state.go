@@ -44,9 +44,9 @@ type slot struct {
 	guardReady, guardDeleting, guardOld bool
 	// current is what the node status says. target is the revision that an install brings; it runs once landed. untold: the node
 	// status does not show it, as on nodes without a voter, or no longer.
-	current, target     revision
-	untold, landed, bad bool
-	installer           installerState
+	current, target         revision
+	unreported, landed, bad bool
+	installer               installerState
 	// granted: a drain of this node has been let through, and its guard is not back and ready yet. exposed: its guard ended by
 	// itself, or was never there, and a drain would ask nobody.
 	granted, exposed bool
@@ -260,7 +260,7 @@ func (c *slot) pack() uint64 {
 	p.flag(c.guardOld)
 	p.put(uint64(c.current), 2)
 	p.put(uint64(c.target), 2)
-	p.flag(c.untold)
+	p.flag(c.unreported)
 	p.flag(c.landed)
 	p.flag(c.bad)
 	p.put(uint64(c.installer), 2)
@@ -283,7 +283,7 @@ func unpackSlot(word uint64) slot {
 		host: hostState(u.get(2)), kubeletStopped: u.flag(), etcd: processState(u.get(2)), cut: cutState(u.get(2)), member: memberState(u.get(3)),
 		node: u.flag(), ready: u.flag(), podReady: u.flag(), upkeep: upkeepState(u.get(2)), drain: drainState(u.get(2)),
 		guard: guardState(u.get(2)), guardReady: u.flag(), guardDeleting: u.flag(), guardOld: u.flag(),
-		current: revision(u.get(2)), target: revision(u.get(2)), untold: u.flag(), landed: u.flag(), bad: u.flag(),
+		current: revision(u.get(2)), target: revision(u.get(2)), unreported: u.flag(), landed: u.flag(), bad: u.flag(),
 		installer: installerState(u.get(2)), apiServer: uint16(u.get(maxSlots)),
 		down: duration(u.get(2)), fresh: u.flag(), granted: u.flag(), exposed: u.flag(),
 	}

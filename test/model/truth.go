@@ -87,7 +87,7 @@ func (w *world) truth(s *state) truth {
 // asks whether another one may go down counts them as gone.
 func (w *world) going(s *state) uint16 {
 	return w.votersThat(s, func(c *slot) bool {
-		install := c.target != noRevision && !c.landed && c.kubeletWorks() && (c.installer != noInstaller || !c.untold)
+		install := c.target != noRevision && !c.landed && c.kubeletWorks() && (c.installer != noInstaller || !c.unreported)
 		return c.granted || c.upkeep == upkeepDrained || c.drain == drained || install || c.database == requested
 	})
 }
@@ -141,7 +141,7 @@ func (w *world) settle(s *state) {
 		}
 		if !c.node {
 			c.ready, c.podReady, c.guardReady, c.guardDeleting, c.guardOld, c.landed, c.bad = false, false, false, false, false, false, false
-			c.upkeep, c.guard, c.current, c.target, c.untold, c.installer, c.apiServer = noUpkeep, noGuard, noRevision, noRevision, false, noInstaller, 0
+			c.upkeep, c.guard, c.current, c.target, c.unreported, c.installer, c.apiServer = noUpkeep, noGuard, noRevision, noRevision, false, noInstaller, 0
 		}
 		if c.host == noHost || c.host == dead {
 			// What has ended for good leaves no trace but what was last told of it.

@@ -143,7 +143,7 @@ func slotWords(s *state, i int) string {
 		{c.node && c.current == noRevision, "no revision"},
 		{c.target == oldRevision, "install of a superseded revision in flight"},
 		{c.target == latestRevision, "install in flight"},
-		{c.untold, "which its status does not tell"},
+		{c.unreported, "which its status does not tell"},
 		{c.installer == installerRuns, "an installer pod"},
 		{c.installer == installerEnds, "an installer pod that was deleted"},
 		{c.landed, "pod restarted for it"},

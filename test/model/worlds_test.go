@@ -83,7 +83,7 @@ func takenBackTooLate(w *world) {
 			s.slots[i].current = oldRevision
 		}
 		c := &s.slots[0]
-		c.target, c.untold, c.landed, c.etcd = latestRevision, true, true, restarting
+		c.target, c.unreported, c.landed, c.etcd = latestRevision, true, true, restarting
 	}
 }
 

@@ -173,7 +173,7 @@ func TestAnotherRunKeepsTheSigners(t *testing.T) {
 	}
 }
 
-func TestABootstrapHostThatBecomesANodeIsTold(t *testing.T) {
+func TestABootstrapHostThatBecomesANodeIsMarked(t *testing.T) {
 	b := newBench(t)
 	b.put(b.DelayedMarker, "")
 	b.run()

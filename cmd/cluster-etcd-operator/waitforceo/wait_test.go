@@ -66,7 +66,7 @@ etcd runs without the bootstrap host
 	})
 }
 
-func TestItEndsWhenItIsTold(t *testing.T) {
+func TestItEndsWhenItIsCancelled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()

@@ -543,13 +543,13 @@ func (c *conn) Attend(ctx context.Context, begun func(etcdclient.Header)) error 
 		case lasted(leaderless, maxNoLeader):
 			return rpctypes.ErrNoLeader
 		}
-		look := time.NewTimer(electionTimeout)
+		poll := time.NewTimer(electionTimeout)
 		select {
 		case <-changed:
-		case <-look.C:
+		case <-poll.C:
 		case <-ctx.Done():
 		}
-		look.Stop()
+		poll.Stop()
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}

@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestASnapshotTellsWhatIsInIt(t *testing.T) {
+func TestASnapshotShowsWhatIsInIt(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "snapshot.db")
 	write(t, path, string(snapshot(t)))
 	got, _, err := readSnapshot(path)
@@ -24,7 +24,7 @@ func TestASnapshotTellsWhatIsInIt(t *testing.T) {
 	}
 }
 
-func TestKeysTellTheTypeOfTheirObject(t *testing.T) {
+func TestKeysShowTheTypeOfTheirObject(t *testing.T) {
 	for key, want := range map[string]string{
 		"/kubernetes.io/events/default/a": "events", "/kubernetes.io/namespaces/default": "namespaces",
 		"/kubernetes.io/machine.openshift.io/machines/openshift-machine-api/a": "machines.machine.openshift.io",

@@ -40,7 +40,7 @@ func (h *host) count(t *testing.T) int {
 	return len(own)
 }
 
-func TestAHostMakesABackupAnHourAndTellsOfTheNewest(t *testing.T) {
+func TestAHostMakesABackupAnHourAndReportsTheNewest(t *testing.T) {
 	h := newHost(t)
 	backUpIfDue := func(want int) {
 		t.Helper()

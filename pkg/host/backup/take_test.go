@@ -49,7 +49,7 @@ func good(t *testing.T, folder string) []Backup {
 	return found
 }
 
-func TestAPersonsBackupStandsBesideOtherFiles(t *testing.T) {
+func TestAPersonsBackupIsSavedBesideOtherFiles(t *testing.T) {
 	h := newHost(t)
 	write(t, filepath.Join(h.folder, "thesis.txt"), "mine")
 	made, err := h.take(t.Context(), h.from, h.folder, false)

@@ -125,7 +125,7 @@ func TestBackupsAndTrialsGoOnWhenTheClockWentBackByADay(t *testing.T) {
 	}
 }
 
-func TestWhatAPowerCutLeftGoesAlthoughThereIsNoRoomForABackup(t *testing.T) {
+func TestWhatAPowerCutLeftIsDeletedAlthoughThereIsNoRoomForABackup(t *testing.T) {
 	h, _ := trying(t, func(context.Context) error { return nil })
 	rest := filepath.Join(h.folder, unfinished+"2026-03-01_133000")
 	write(t, filepath.Join(rest, "snapshot"), "half of it")

@@ -9,7 +9,7 @@ import (
 )
 
 // test/integration/etcd has what etcd really says.
-func TestOnlyTheLastWordsOfTheLastEtcdTellOfDamage(t *testing.T) {
+func TestOnlyTheLastWordsOfTheLastEtcdShowDamage(t *testing.T) {
 	const said = `2026-03-01T12:00:00.123456789+00:00 stderr F {"level":"fatal","ts":"2026-03-01T12:00:00.1Z","msg":"discovery failed","error":"walpb: crc mismatch: expected: 1"}` + "\n"
 	const own = "2026-03-01T12:00:00.123456789+00:00 stderr F StartOnData: member 1 is listed; etcd starts on its data\n"
 	for name, test := range map[string]struct {

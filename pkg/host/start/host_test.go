@@ -85,7 +85,7 @@ func TestADamagedLogNeverHasOtherIDs(t *testing.T) {
 	}
 }
 
-func TestAMountIsToldByItsRootInTheFileSystem(t *testing.T) {
+func TestAMountIsIdentifiedByItsRootInTheFileSystem(t *testing.T) {
 	for name, test := range map[string]struct {
 		lines string
 		want  bool

@@ -71,7 +71,7 @@ func TestAHostThatWasAwayWaitsAWhileForOthersThatAreSilent(t *testing.T) {
 }
 
 // The host of a restore restarts, or one answer of it is lost. The others must not take that for the end of the restored cluster.
-func TestWhatAHostHasToldCountsWhileItIsSilent(t *testing.T) {
+func TestWhatAHostHasReportedCountsWhileItIsSilent(t *testing.T) {
 	const host = "127.1.2.3"
 	now := time.Now()
 	client := etcdclient.New(etcdclient.Config{})

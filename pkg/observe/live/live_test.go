@@ -493,7 +493,7 @@ func TestALearnerIsSeenWithItsProgress(t *testing.T) {
 }
 
 // An observation that is broken off must not make members look dead.
-func TestAnObservationThatIsBrokenOffTellsNothingOfHealth(t *testing.T) {
+func TestAnObservationThatIsBrokenOffLeavesHealthUnknown(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.start()
 		s := w.observe().Snapshot

@@ -9,7 +9,7 @@ import (
 )
 
 // Only a member that was asked can have failed to serve.
-func TestWhatAProbeThatEndedInAnErrorTells(t *testing.T) {
+func TestWhatAProbeThatEndedInAnErrorShows(t *testing.T) {
 	for name, test := range map[string]struct {
 		err    error
 		served facts.Fact

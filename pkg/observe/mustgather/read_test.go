@@ -120,7 +120,7 @@ func TestANodeWithoutANameIsNotTaken(t *testing.T) {
 	}
 }
 
-func TestHoweverObjectsAreWrittenTheyTellTheSame(t *testing.T) {
+func TestHoweverObjectsAreWrittenTheyAreReadTheSame(t *testing.T) {
 	want := factstest.New()
 	kind := regexp.MustCompile(`(?m)^kind: PodList\n`)
 	for name, change := range map[string]func(files map[string]string){

@@ -303,7 +303,7 @@ func TestNothingIsIssuedOrDroppedByAWrongClock(t *testing.T) {
 	b.probe(world.NodeGone(world.C))
 	b.drop("etcd-client", "etcd-peer-node-a")
 	b.clock.SetTime(epoch.AddDate(10, 0, 0))
-	if wrote := b.lookBy(epoch, world.NodeGone(world.C)); len(wrote) > 0 || b.degraded() != string(reason.ClocksDisagree) {
+	if wrote := b.probeWithHeartbeat(epoch, world.NodeGone(world.C)); len(wrote) > 0 || b.degraded() != string(reason.ClocksDisagree) {
 		t.Errorf("%s: %v", b.degraded(), wrote)
 	}
 	// Now the clocks of all hosts are wrong.

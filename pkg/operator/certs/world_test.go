@@ -244,10 +244,10 @@ func (b *bench) restart() {
 // probe lets the controller look at a cluster, whose kubelets told the time a minute ago, and returns what it wrote.
 func (b *bench) probe(edits ...world.Edit) []string {
 	b.Helper()
-	return b.lookBy(b.clock.Now().Add(-time.Minute), edits...)
+	return b.probeWithHeartbeat(b.clock.Now().Add(-time.Minute), edits...)
 }
 
-func (b *bench) lookBy(heartbeat time.Time, edits ...world.Edit) []string {
+func (b *bench) probeWithHeartbeat(heartbeat time.Time, edits ...world.Edit) []string {
 	b.Helper()
 	b.restart()
 	b.wrote = nil

@@ -188,7 +188,7 @@ func observedConfig(t *testing.T, client v1helpers.OperatorClient) string {
 }
 
 // Without the ConfigMap the value in force stays, the condition says why, and the process goes on.
-func TestAConfigMapThatMayNotBeReadIsTold(t *testing.T) {
+func TestAConfigMapThatMayNotBeReadIsReported(t *testing.T) {
 	// The second one waits until a millisecond after the last error, which was in another time than the test's.
 	handlers := utilruntime.ErrorHandlers
 	utilruntime.ErrorHandlers = handlers[:1]
@@ -208,22 +208,22 @@ func TestAConfigMapThatMayNotBeReadIsTold(t *testing.T) {
 			defer close(ended)
 			c.Run(ctx, 1)
 		}()
-		requireTold := func(status operatorv1.ConditionStatus, word, config string) {
+		requireCondition := func(status operatorv1.ConditionStatus, word, config string) {
 			t.Helper()
 			_, conditions, _, _ := client.GetOperatorState()
-			told := v1helpers.FindOperatorCondition(conditions.Conditions, "ConfigObservationDegraded")
-			if told == nil || told.Status != status || !strings.Contains(told.Message, word) || observedConfig(t, client) != config {
-				t.Errorf("after %s: %+v, and %s", status, told, observedConfig(t, client))
+			degraded := v1helpers.FindOperatorCondition(conditions.Conditions, "ConfigObservationDegraded")
+			if degraded == nil || degraded.Status != status || !strings.Contains(degraded.Message, word) || observedConfig(t, client) != config {
+				t.Errorf("after %s: %+v, and %s", status, degraded, observedConfig(t, client))
 			}
 		}
 		time.Sleep(30 * time.Minute)
 		synctest.Wait()
-		requireTold(operatorv1.ConditionTrue, "list ConfigMap cluster-config-v1 in kube-system: ", `{"controlPlane":{"replicas":3}}`)
-		requireTold(operatorv1.ConditionTrue, "no such right", `{"controlPlane":{"replicas":3}}`)
+		requireCondition(operatorv1.ConditionTrue, "list ConfigMap cluster-config-v1 in kube-system: ", `{"controlPlane":{"replicas":3}}`)
+		requireCondition(operatorv1.ConditionTrue, "no such right", `{"controlPlane":{"replicas":3}}`)
 		allowed.Store(true)
 		time.Sleep(30 * time.Minute)
 		synctest.Wait()
-		requireTold(operatorv1.ConditionFalse, "", `{"controlPlane":{"replicas":5}}`)
+		requireCondition(operatorv1.ConditionFalse, "", `{"controlPlane":{"replicas":5}}`)
 		stop()
 		<-ended
 	})

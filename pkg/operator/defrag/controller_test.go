@@ -221,7 +221,7 @@ func TestDefragmentation(t *testing.T) {
 		s.condition("Degraded", operatorv1.ConditionFalse, "")
 	})
 	run(t, "a new process keeps what a member says of its defragmentation", func(s *scene) {
-		for _, look := range []struct {
+		for _, observation := range []struct {
 			name       string
 			after      time.Duration
 			health     facts.Health
@@ -233,12 +233,12 @@ func TestDefragmentation(t *testing.T) {
 			{"it says so again", 0, facts.Unhealthy, 1, 1},
 			{"it is done", 0, facts.Healthy, 0, 0},
 		} {
-			time.Sleep(look.after)
+			time.Sleep(observation.after)
 			seen := factstest.New()
 			seen.Members = seen.Members[:1]
-			seen.Members[0].ID, seen.Members[0].Health, seen.Defragmenting = 1, look.health, look.says
-			if s.memory.AddFacts(&seen); seen.Defragmenting != look.want {
-				s.Errorf("%s: got %s", look.name, seen.Defragmenting)
+			seen.Members[0].ID, seen.Members[0].Health, seen.Defragmenting = 1, observation.health, observation.says
+			if s.memory.AddFacts(&seen); seen.Defragmenting != observation.want {
+				s.Errorf("%s: got %s", observation.name, seen.Defragmenting)
 			}
 		}
 	})

@@ -246,7 +246,7 @@ func TestWhatIsRightIsNotTouchedNorReadAgain(t *testing.T) {
 	})
 }
 
-func TestAVotersAddressComesWhenItVotesAndGoesWhenTheListLacksIt(t *testing.T) {
+func TestAVotersAddressIsAddedWhenItVotesAndRemovedWhenTheListLacksIt(t *testing.T) {
 	run(t, operatorv1.Managed, func(h *harness) {
 		before := h.voters()
 		h.join(false)
@@ -281,7 +281,7 @@ func TestAVotersAddressComesWhenItVotesAndGoesWhenTheListLacksIt(t *testing.T) {
 	})
 }
 
-func TestTheAddressOfTheBootstrapMemberGoesAfterIt(t *testing.T) {
+func TestTheAddressOfTheBootstrapMemberIsRemovedAfterIt(t *testing.T) {
 	run(t, operatorv1.Managed, func(h *harness) {
 		configMap := h.live()
 		configMap.Annotations["alpha.installer.openshift.io/etcd-bootstrap"] = "192.0.2.99"

@@ -226,7 +226,7 @@ func TestTheShapeOfABudgetIsRepairedAndNothingLowered(t *testing.T) {
 	}
 }
 
-func TestRefusedWritesAreToldAtOnce(t *testing.T) {
+func TestRefusedWritesAreReportedAtOnce(t *testing.T) {
 	for name, test := range map[string]struct {
 		edits    []world.Edit
 		verb     string
@@ -310,7 +310,7 @@ func TestConditionsSayWhatDrainsWaitFor(t *testing.T) {
 	}
 }
 
-func TestAPassThatSeesNothingDoesNotTellThatAWaitHasEnded(t *testing.T) {
+func TestAPassThatSeesNothingDoesNotReportThatAWaitHasEnded(t *testing.T) {
 	for name, blind := range map[string]world.Edit{
 		"no Machine API is known": func(w *world.World) { w.MachineAPI = facts.Unknown },
 		"no Machines are known":   func(w *world.World) { w.MachineList, w.Machines = facts.Unknown, nil },
@@ -365,7 +365,7 @@ func TestConditionsOfAClusterWithoutWork(t *testing.T) {
 	}
 }
 
-func TestWhatWasDoneIsToldAndAnotherPassIsAskedFor(t *testing.T) {
+func TestWhatWasDoneIsReportedAndAnotherPassIsAskedFor(t *testing.T) {
 	x := newBench(t, gone()...)
 	x.pass(0, gone()...)
 	if events := x.events(); !strings.Contains(events, "QuorumGuardRemoved pod etcd-guard-node-a: the guard on node node-a is deleted") {
@@ -395,7 +395,7 @@ func TestAllPodsThatCountAsTheGuardOfANodeGo(t *testing.T) {
 
 // No guard of ours is on no node, and none can become Ready there unless somebody writes its status; the disruption
 // controller would count it all the same.
-func TestAPodOnNoNodeThatCountsAsAGuardIsCountedAndGoes(t *testing.T) {
+func TestAPodOnNoNodeThatCountsAsAGuardIsCountedAndDeleted(t *testing.T) {
 	x := newBench(t, keeping(2))
 	stray := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "stray", UID: types.UID("uid-stray"), ResourceVersion: "9", Labels: map[string]string{"app": "guard"}},

@@ -207,7 +207,7 @@ func TestARemovalTestsTheMachineAndTheEntry(t *testing.T) {
 	}
 }
 
-func TestWhatWasWrittenIsToldOnTheMachineAndAnotherPassIsAskedFor(t *testing.T) {
+func TestWhatWasWrittenIsReportedOnTheMachineAndAnotherPassIsAskedFor(t *testing.T) {
 	x := newBench(t, operatorv1.Managed)
 	edits := append(replacedA(), stripped(b))
 	x.live(edits...)
@@ -344,7 +344,7 @@ func TestALiveJudgementBelievesOfANodeRefWhatThePassDid(t *testing.T) {
 }
 
 // An API server that takes 3 s for each answer: the last of three hooks must not go by the list that was read for the first.
-func TestEachHookGoesByAMemberListOfItsOwn(t *testing.T) {
+func TestEachHookIsJudgedByAMemberListOfItsOwn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		x := newBench(t, operatorv1.Managed)
 		edits := []world.Edit{

@@ -10,7 +10,7 @@ import (
 	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 )
 
-func TestAPassThatSeesNothingDoesNotTellThatAWaitHasEnded(t *testing.T) {
+func TestAPassThatSeesNothingDoesNotReportThatAWaitHasEnded(t *testing.T) {
 	waiting := []world.Edit{
 		world.Voter(d), world.Released(a), world.MemberGone(a),
 		world.Machine(a, func(m *facts.Machine) {

@@ -57,11 +57,11 @@ func TestH7AToolThatKeepsStrippingTheHookIsMetWithGrowingPauses(t *testing.T) {
 		t.Errorf("unexpected pauses (-want +got):\n%s", diff)
 	}
 	warnings := 0
-	for _, told := range x.onMachines() {
-		if strings.HasPrefix(told, "Warning ") {
+	for _, event := range x.onMachines() {
+		if strings.HasPrefix(event, "Warning ") {
 			warnings++
-			if !strings.Contains(told, "gitops") {
-				t.Errorf("the event does not name the tool: %s", told)
+			if !strings.Contains(event, "gitops") {
+				t.Errorf("the event does not name the tool: %s", event)
 			}
 		}
 	}

@@ -51,7 +51,7 @@ func (h *host) note(entry string) {
 }
 
 // look notes the status as people see it.
-func (h *host) look(s *operatorv1.StaticPodOperatorStatus) {
+func (h *host) noteStatus(s *operatorv1.StaticPodOperatorStatus) {
 	var b strings.Builder
 	for _, n := range s.NodeStatuses {
 		fmt.Fprintf(&b, "%s %d>%d; ", n.NodeName, n.CurrentRevision, n.TargetRevision)
@@ -116,7 +116,7 @@ func TestStatusesConditionsEventsAndPodsAreThoseOfLibraryGo(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		theirs.look(s)
+		theirs.noteStatus(s)
 		theirs.pods()
 	}
 
@@ -146,7 +146,7 @@ func TestStatusesConditionsEventsAndPodsAreThoseOfLibraryGo(t *testing.T) {
 		if _, s, _, err = written.GetStaticPodOperatorState(); err != nil {
 			t.Fatal(err)
 		}
-		ours.look(s)
+		ours.noteStatus(s)
 	}
 	if diff := cmp.Diff(theirs.story, ours.story); diff != "" {
 		t.Errorf("library-go's controller (-) does otherwise than ours (+):\n%s", diff)

@@ -310,7 +310,7 @@ func TestAProcessThatHasNeverSeenAListKnowsNothing(t *testing.T) {
 }
 
 // One that has no leader may be cut off from others whom only the operator does not reach.
-func TestAQuorumOfEndpointsThatSayTheyCannotServeTellsThatThereIsNoQuorum(t *testing.T) {
+func TestAQuorumOfEndpointsThatSayTheyCannotServeShowsThatThereIsNoQuorum(t *testing.T) {
 	for name, test := range map[string]struct {
 		// cut are the members that know no leader; silent are those that the operator does not reach.
 		cut, silent []int
@@ -371,7 +371,7 @@ func TestFaultsAreDegradedWithTheirWords(t *testing.T) {
 	h.want("EtcdMembersControllerDegraded", yes, "SyncError", "read x\nread y")
 }
 
-func TestTheTableTellsRoleHealthVersionAndSize(t *testing.T) {
+func TestTheTableShowsRoleHealthVersionAndSize(t *testing.T) {
 	h := newHarness(t, operatorv1.Managed)
 	h.mustSee(unstartedLearner, factstest.Learner(factstest.E), factstest.HostDead(b, time.Minute), size(a, 120.2),
 		factstest.Member(c, func(m *facts.Member) {

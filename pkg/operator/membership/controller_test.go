@@ -26,7 +26,7 @@ func run(t *testing.T, test func(h *harness)) {
 	synctest.Test(t, func(t *testing.T) { test(newHarness(t, operatorv1.Managed)) })
 }
 
-func TestEachChangeIsMadeOnceAndTold(t *testing.T) {
+func TestEachChangeIsMadeOnceAndReported(t *testing.T) {
 	run(t, func(h *harness) {
 		h.settle()
 		h.sync(h.observe(add(h.etcd.Place(t))))
@@ -331,7 +331,7 @@ func TestWhatEtcdRefusesIsAWaitAndNoError(t *testing.T) {
 	}
 }
 
-func TestAMemberThatExistsIsToldAndNoError(t *testing.T) {
+func TestAMemberThatExistsIsReportedAndNoError(t *testing.T) {
 	run(t, func(h *harness) {
 		h.settle()
 		h.sync(h.observe(add("https://192.0.2.2:2380")))

@@ -177,7 +177,7 @@ func TestTheSameWaitIsWrittenOnce(t *testing.T) {
 	})
 }
 
-func TestWhyAMemberIsNotRemovedIsToldWhenTheReasonChangesAndAtMostEveryFiveMinutes(t *testing.T) {
+func TestWhyAMemberIsNotRemovedIsReportedWhenTheReasonChangesAndAtMostEveryFiveMinutes(t *testing.T) {
 	run(t, func(h *harness) {
 		deleting := factstest.Deleting(factstest.A)
 		another := []factstest.Edit{factstest.Voter(factstest.D), deleting, factstest.Facts(func(s *facts.Snapshot) { s.EndpointsKnown = facts.False })}
@@ -217,7 +217,7 @@ func TestAConditionThatCouldNotBeWrittenIsWrittenLaterAndNothingIsDoneTwice(t *t
 	})
 }
 
-func TestWhatKeepsAReplacementFromVotingIsToldAndNotThatThereIsNone(t *testing.T) {
+func TestWhatKeepsAReplacementFromVotingIsReportedAndNotThatThereIsNone(t *testing.T) {
 	a, b, d := factstest.A, factstest.B, factstest.D
 	const missing = "Machine machine-a is being replaced: without node-a, 2 voters would remain and 3 are desired; "
 	const down = "Machine machine-a is being replaced: node-a stays while voter node-b is not healthy (to unblock: make node-b healthy; if its host is lost, delete its Machine, or its Node if it has none)"
@@ -271,8 +271,8 @@ func TestWhatKeepsAReplacementFromVotingIsToldAndNotThatThereIsNone(t *testing.T
 				if lines := strings.Split(h.condition("Progressing").Message, "\n"); !slices.Contains(lines, test.first) {
 					t.Errorf("no line is %q:\n%s", test.first, strings.Join(lines, "\n"))
 				}
-				told := h.recorder.Events()
-				if want := strings.TrimPrefix(test.first, "Machine machine-a is being replaced: "); !slices.ContainsFunc(told, func(e *corev1.Event) bool { return e.Message == want }) {
+				recorded := h.recorder.Events()
+				if want := strings.TrimPrefix(test.first, "Machine machine-a is being replaced: "); !slices.ContainsFunc(recorded, func(e *corev1.Event) bool { return e.Message == want }) {
 					t.Errorf("no event says %q", want)
 				}
 				<-time.After(time.Hour)

@@ -27,12 +27,12 @@ import (
 
 // observer sees what a test sets.
 type observer struct {
-	mu      sync.Mutex
-	sees    facts.Snapshot
-	faults  []error
-	takes   time.Duration
-	looks   []time.Time
-	changed func()
+	mu         sync.Mutex
+	sees       facts.Snapshot
+	faults     []error
+	takes      time.Duration
+	observedAt []time.Time
+	changed    func()
 	// during runs in each observation.
 	during func()
 }
@@ -41,7 +41,7 @@ func (o *observer) OnChange(changed func()) { o.changed = changed }
 
 func (o *observer) Observe(ctx context.Context) observe.Observation {
 	o.mu.Lock()
-	o.looks = append(o.looks, time.Now())
+	o.observedAt = append(o.observedAt, time.Now())
 	sees, faults, takes, during := o.sees, o.faults, o.takes, o.during
 	o.mu.Unlock()
 	if during != nil {
@@ -76,10 +76,10 @@ func (o *observer) since(t time.Time) []time.Duration {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	var at []time.Duration
-	for _, look := range o.looks {
-		at = append(at, look.Sub(t))
+	for _, observed := range o.observedAt {
+		at = append(at, observed.Sub(t))
 	}
-	o.looks = nil
+	o.observedAt = nil
 	return at
 }
 
@@ -271,7 +271,7 @@ func decoded(t *testing.T, record string) ([]decide.Decisions, error) {
 	return all, err
 }
 
-func TestARecordTellsEachPassAsItWas(t *testing.T) {
+func TestARecordShowsEachPassAsItWas(t *testing.T) {
 	for name, sees := range map[string]facts.Snapshot{
 		"nothing known":       {},
 		"at rest":             world.New(),

@@ -136,8 +136,8 @@ func TestARevisionWaitsUntilAVoterCanBeSpared(t *testing.T) {
 			if latest != 0 {
 				t.Errorf("revision %d was made", latest)
 			}
-			told := slices.ContainsFunc(r.Findings, func(l pass.Line) bool { return l.Reason == string(reason.WaitingForSpareVoter) })
-			if !test.allowed && !told || test.allowed && len(r.Errors) == 0 {
+			reported := slices.ContainsFunc(r.Findings, func(l pass.Line) bool { return l.Reason == string(reason.WaitingForSpareVoter) })
+			if !test.allowed && !reported || test.allowed && len(r.Errors) == 0 {
 				t.Errorf("nothing says why: %+v", r)
 			}
 			h.allowed, h.live = true, true

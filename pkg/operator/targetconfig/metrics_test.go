@@ -27,11 +27,11 @@ func TestTheMetricFollowsTheHardwareSpeed(t *testing.T) {
 		p.Objects = *cluster()
 		p.Objects.Etcd.Value.Spec.HardwareSpeed = step.speed
 		controller.Act(t.Context(), p)
-		told, err := registry.Gather()
-		if err != nil || len(told) != 1 {
-			t.Fatalf("got %v, %v", told, err)
+		families, err := registry.Gather()
+		if err != nil || len(families) != 1 {
+			t.Fatalf("got %v, %v", families, err)
 		}
-		if all := told[0].GetMetric(); len(all) != 1 || all[0].GetLabel()[0].GetValue() != step.chosen || all[0].GetGauge().GetValue() != step.seconds {
+		if all := families[0].GetMetric(); len(all) != 1 || all[0].GetLabel()[0].GetValue() != step.chosen || all[0].GetGauge().GetValue() != step.seconds {
 			t.Errorf("speed %q: got %v", step.speed, all)
 		}
 	}

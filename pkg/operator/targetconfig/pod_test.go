@@ -137,13 +137,13 @@ func TestAnUnreadFactIsNoReasonForARevision(t *testing.T) {
 	}
 }
 
-func TestAPlatformThatNobodyToldIsNoFastOne(t *testing.T) {
-	untold := func(o *observe.Objects) { o.Infrastructure.Value.Status.PlatformStatus = nil }
-	if s, err := settingsFrom(cluster(untold), "image"); err == nil || !strings.Contains(err.Error(), "status.platformStatus") {
+func TestAnUnknownPlatformIsNoFastOne(t *testing.T) {
+	noPlatform := func(o *observe.Objects) { o.Infrastructure.Value.Status.PlatformStatus = nil }
+	if s, err := settingsFrom(cluster(noPlatform), "image"); err == nil || !strings.Contains(err.Error(), "status.platformStatus") {
 		t.Errorf("got %+v, %v", s, err)
 	}
 	chosen := spec(func(s *operatorv1.EtcdSpec) { s.HardwareSpeed = operatorv1.StandardHardwareSpeed })
-	if _, err := settingsFrom(cluster(untold, chosen), "image"); err != nil {
+	if _, err := settingsFrom(cluster(noPlatform, chosen), "image"); err != nil {
 		t.Errorf("a person has chosen: %v", err)
 	}
 }

@@ -333,7 +333,7 @@ func TestTheHourlyJobMakesABackupAtOnce(t *testing.T) {
 }
 
 // R16.6.
-func TestATrialRestoreTellsAGoodBackupFromOneThatLacksKeys(t *testing.T) {
+func TestATrialRestoreDistinguishesAGoodBackupFromOneThatLacksKeys(t *testing.T) {
 	c := startAsPods(t, 1)
 	h := c.hosts[0]
 	c.put(t, h, 0, 1000)

@@ -15,7 +15,7 @@ import (
 )
 
 // A release of etcd that renames a metric would silence an alert. test/manifests asks the same about the operator's own.
-func TestMembersTellWhatMonitoringNames(t *testing.T) {
+func TestMembersExposeWhatMonitoringNames(t *testing.T) {
 	t.Parallel()
 	files, err := filepath.Glob("../../../manifests/0000_90_*")
 	if err != nil {
@@ -42,12 +42,12 @@ func TestMembersTellWhatMonitoringNames(t *testing.T) {
 			return err
 		}
 		defer answer.Body.Close()
-		told, err := io.ReadAll(answer.Body)
+		exposed, err := io.ReadAll(answer.Body)
 		if err != nil {
 			return err
 		}
 		if missing := slices.DeleteFunc(slices.Clone(named), func(name string) bool {
-			return regexp.MustCompile(`\b` + name + `\b`).Match(told)
+			return regexp.MustCompile(`\b` + name + `\b`).Match(exposed)
 		}); len(missing) > 0 {
 			return fmt.Errorf("monitoring names what etcd does not tell: %v", missing)
 		}

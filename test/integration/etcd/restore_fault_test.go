@@ -30,7 +30,7 @@ import (
 )
 
 // tells lets a host tell whether it is disabled, and how far its data are, as its pod does.
-func (c *cluster) tells(t *testing.T, h *host) {
+func (c *cluster) serveState(t *testing.T, h *host) {
 	t.Helper()
 	address := netip.AddrPortFrom(h.address, 9980).String()
 	files := etcdclient.TLSFiles{Certificate: filepath.Join(h.folder, "tls.crt"), Key: filepath.Join(h.folder, "tls.key"), Authorities: filepath.Join(h.folder, "ca-bundle.crt")}
@@ -86,7 +86,7 @@ func TestHostsWithoutDataCanBeDisabledAndRestored(t *testing.T) {
 			}
 			c.startMember(t, h, id)
 			c.startMember(t, other, id)
-			c.tells(t, other)
+			c.serveState(t, other)
 			c.disable(t, other, id)
 			if err := restore.Run(t.Context(), c.restoreOn(t, h, folder)); err != nil {
 				t.Fatal(err)
@@ -139,7 +139,7 @@ func TestOfTwoHostsThatAreToldToRestoreAtOnceOneDoes(t *testing.T) {
 	c.put(t, c.hosts[0], 0, 100)
 	folder, id := c.backUp(t, c.hosts[0]), c.id(t)
 	for _, h := range c.hosts {
-		c.tells(t, h)
+		c.serveState(t, h)
 		c.disable(t, h, id)
 	}
 	for _, h := range c.hosts {
@@ -433,7 +433,7 @@ func TestTheLastDataAreNotGivenUpForOlderOnesSinceTheirHostIsDisabled(t *testing
 	h.process.Kill()
 	c.put(t, later, 100, 200)
 	lost.process.Kill()
-	c.tells(t, later)
+	c.serveState(t, later)
 	c.disable(t, later, id)
 	c.startMember(t, h, id)
 	c.waits(t, h, "")
@@ -444,7 +444,7 @@ func TestTheLastDataAreNotGivenUpForOlderOnesSinceTheirHostIsDisabled(t *testing
 		t.Errorf("got %v, want a word about later data", err)
 	}
 	config = c.restoreOn(t, later, "")
-	c.tells(t, h)
+	c.serveState(t, h)
 	c.disable(t, h, id)
 	config.Lost = []string{lost.name, lost.address.String()}
 	if err := restore.Run(t.Context(), config); err != nil {
@@ -461,7 +461,7 @@ func (c *cluster) comesBack(t *testing.T, h *host, id uint64) {
 	if err := files.WriteJSON(t.Context(), filepath.Join(h.data(), memberstart.RevisionFile), memberstart.Revision{ClusterID: id, MaxRevision: 1}); err != nil {
 		t.Fatal(err)
 	}
-	c.tells(t, h)
+	c.serveState(t, h)
 	logs, err := filepath.Glob(filepath.Join(h.data(), "member", "wal", "*.wal"))
 	if err != nil || len(logs) == 0 {
 		t.Fatalf("no log: %v", err)
@@ -514,7 +514,7 @@ func TestLostHostsThatComeBackTogetherDoNotReviveTheOldCluster(t *testing.T) {
 		c.waits(t, other, "may have been restored on "+h.address.String()+";")
 	}
 	// The host of the restore comes back, and has no quorum.
-	c.tells(t, h)
+	c.serveState(t, h)
 	for _, other := range lost {
 		c.waits(t, other, h.address.String()+" has later data")
 	}
@@ -582,7 +582,7 @@ func TestRevisionsRiseAboveThoseThatOnlyAnotherHostRemembers(t *testing.T) {
 	if err := files.WriteJSON(t.Context(), filepath.Join(other.data(), memberstart.RevisionFile), memberstart.Revision{ClusterID: 1, MaxRevision: served}); err != nil {
 		t.Fatal(err)
 	}
-	c.tells(t, other)
+	c.serveState(t, other)
 	config.Lost = []string{other.name, other.address.String()}
 	if err := restore.Run(t.Context(), config); err != nil {
 		t.Fatal(err)

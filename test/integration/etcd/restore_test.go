@@ -392,7 +392,7 @@ func TestTwoOfFiveVotersGoOnAloneOnlyOnceTheOthersAreNamedAsLost(t *testing.T) {
 	for _, other := range others {
 		other.process.Kill()
 	}
-	c.tells(t, beside)
+	c.serveState(t, beside)
 	c.disable(t, beside, id)
 	h.process.Kill()
 	config := c.restoreOn(t, h, "")

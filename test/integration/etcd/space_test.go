@@ -73,7 +73,7 @@ func TestAFullEtcdAcceptsWritesAgain(t *testing.T) {
 }
 
 // Situation D3: told before.
-func TestAHostTellsWhoFillsTheDatabase(t *testing.T) {
+func TestAHostReportsWhoFillsTheDatabase(t *testing.T) {
 	t.Parallel()
 	c := start(t, etcdclienttest.Spec{Voters: 1})
 	h := c.hosts[0]
@@ -101,7 +101,7 @@ func TestAHostTellsWhoFillsTheDatabase(t *testing.T) {
 			close(ended)
 		}()
 		c.eventually(t, "there is a backup", func(*etcdclient.Client) error {
-			if told := fmt.Sprintf("last_backup_timestamp_seconds %d\n", now.Unix()); !strings.Contains(backup.Metrics(folder), told) {
+			if reported := fmt.Sprintf("last_backup_timestamp_seconds %d\n", now.Unix()); !strings.Contains(backup.Metrics(folder), reported) {
 				return errors.New("there is none")
 			}
 			return nil
@@ -115,10 +115,10 @@ func TestAHostTellsWhoFillsTheDatabase(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Log(status.Space.Message)
-	if told := status.Space; told.Reason != reason.DatabaseFillsUp || !strings.Contains(told.Message, "MiB of events a day") {
+	if reported := status.Space; reported.Reason != reason.DatabaseFillsUp || !strings.Contains(reported.Message, "MiB of events a day") {
 		t.Errorf("unexpected answer: %s", content)
 	}
-	if told := backup.Metrics(folder); !strings.Contains(told, `openshift_etcd_stored_bytes{resource="events"} 2`) {
-		t.Errorf("unexpected metrics: %s", told)
+	if reported := backup.Metrics(folder); !strings.Contains(reported, `openshift_etcd_stored_bytes{resource="events"} 2`) {
+		t.Errorf("unexpected metrics: %s", reported)
 	}
 }

@@ -133,7 +133,7 @@ func TestAReadyPodOnNoNodeLetsNoVoterBeDrained(t *testing.T) {
 	}
 	must(s.kube.CoreV1().Pods(etcdNamespace).Create(t.Context(), stray, metav1.CreateOptions{}))(t)
 	s.playKubelets()
-	s.look()
+	s.observe()
 	s.sync(guard)
 	s.awaitBudget()
 	s.wantDrained("", b)
@@ -181,7 +181,7 @@ func TestG12TheReadyGuardOfAVoterThatJustLeftLetsNoSecondDrainPass(t *testing.T)
 	if got := s.drained(b, c); strings.Contains(got, " ") {
 		t.Errorf("both %s could be drained", got)
 	}
-	s.look()
+	s.observe()
 	s.sync(guard)
 	s.awaitBudget()
 	if got := s.drained(b, c); got == "node-b node-c" {
@@ -214,20 +214,20 @@ func TestG1DrainsThatWaitForEachOtherEndOnceTheirMembersAreGone(t *testing.T) {
 	}
 	s.settle(guard)
 	s.wantGuards("node-c node-d node-e")
-	if told := s.told("QuorumGuardRemoved"); !strings.Contains(told, "node-a") || !strings.Contains(told, "node-b") {
-		t.Errorf("the removals are not told: %q", told)
+	if messages := s.eventMessages("QuorumGuardRemoved"); !strings.Contains(messages, "node-a") || !strings.Contains(messages, "node-b") {
+		t.Errorf("the removals are not told: %q", messages)
 	}
 	s.wantDrained("node-c", c, d)
 }
 
-func (s *scene) told(why string) string {
-	var told []string
+func (s *scene) eventMessages(why string) string {
+	var messages []string
 	for _, e := range s.events.Events() {
 		if e.Reason == why {
-			told = append(told, e.Message)
+			messages = append(messages, e.Message)
 		}
 	}
-	return strings.Join(told, "\n")
+	return strings.Join(messages, "\n")
 }
 
 func TestG15AGuardThatFailedIsMadeAnew(t *testing.T) {
@@ -257,7 +257,7 @@ func TestGuardsWithAnOlderImageAreMadeAnewOneByOneWhileNoDrainCanBegin(t *testin
 	guard := s.guardController()
 	for range 60 {
 		asked := s.source.Asked()
-		s.look()
+		s.observe()
 		s.sync(guard)
 		if ready := s.readyGuards(); ready < 2 {
 			t.Fatalf("%d guards are ready", ready)
@@ -348,7 +348,7 @@ func TestAQuotaThatRefusesGuardsIsNamed(t *testing.T) {
 	guard := s.guardController()
 	for s.condition("GuardControllerDegraded") == "" {
 		// The API server's admission learns of the quota through a watch.
-		s.look()
+		s.observe()
 		s.sync(guard)
 		if s.nodesWithGuards() != "" {
 			s.playKubelets()
@@ -380,7 +380,7 @@ func TestABudgetThatAnotherOperatorWroteMeanwhileIsNotWrittenOver(t *testing.T) 
 	// The first one comes to a pass from before the Machine, by a cache that lags: it saw a budget that it may keep.
 	s.update(d, "a-person", func(m *machinev1beta1.Machine) { m.Finalizers = nil })
 	s.delete(d)
-	stale := s.look()
+	stale := s.observe()
 	s.unlinked(d, withHook(observe.HookName, observe.HookOwner))
 	s.sync(guard)
 	if got := s.budget().Spec.MinAvailable.IntValue(); got != 3 {
@@ -397,7 +397,7 @@ func TestAPassThatIsOldLowersNothing(t *testing.T) {
 	if err := s.vanish("machine-d"); err != nil {
 		t.Fatal(err)
 	}
-	s.look()
+	s.observe()
 	s.clock.SetTime(s.clock.Now().Add(16 * time.Second))
 	s.sync(guard)
 	if got := s.budget().Spec.MinAvailable.IntValue(); got != 3 {

@@ -20,7 +20,7 @@ const ours = observe.HookName + "=" + observe.HookOwner
 // act looks once and lets the hook controller act.
 func (s *scene) act() {
 	s.t.Helper()
-	s.look()
+	s.observe()
 	s.sync(s.hookController())
 }
 
@@ -201,7 +201,7 @@ func TestTwoOperatorsAtOnceDoNoHarm(t *testing.T) {
 	s.machine(a, withHook("first", "somebody"))
 	together := func() {
 		t.Helper()
-		s.look()
+		s.observe()
 		var both sync.WaitGroup
 		for range 2 {
 			controller := s.hookController()
@@ -226,7 +226,7 @@ func TestH7TheManagerThatStripsTheHookIsNamed(t *testing.T) {
 	s.hosts(b, c)
 	s.machine(a)
 	controller := s.hookController()
-	s.look()
+	s.observe()
 	s.sync(controller)
 	for range 2 {
 		s.update(a, "gitops", func(m *machinev1beta1.Machine) {
@@ -235,7 +235,7 @@ func TestH7TheManagerThatStripsTheHookIsNamed(t *testing.T) {
 			m.Annotations = map[string]string{"gitops/revision": m.ResourceVersion}
 		})
 		for range 2 {
-			s.look()
+			s.observe()
 			s.sync(controller)
 			s.clock.SetTime(s.clock.Now().Add(hook.BackOff(1)))
 		}

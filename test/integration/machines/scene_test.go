@@ -283,7 +283,7 @@ func (s *scene) MemberList(context.Context, []string) (etcdclient.MemberList, er
 }
 
 // look observes and publishes a pass.
-func (s *scene) look() *pass.Pass {
+func (s *scene) observe() *pass.Pass {
 	s.t.Helper()
 	etcd := observe.Etcd{MemberList: facts.True, ClusterID: 1, Members: slices.Clone(s.members)}
 	for _, m := range s.members {
@@ -392,7 +392,7 @@ func (s *scene) settle(controller factory.Controller) {
 	s.t.Helper()
 	for range 30 {
 		before := s.source.Asked()
-		s.look()
+		s.observe()
 		s.sync(controller)
 		moved := s.playKubelets()
 		s.awaitBudget()

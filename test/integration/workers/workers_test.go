@@ -68,8 +68,8 @@ func TestWorkersCostTheObserverNothing(t *testing.T) {
 	}
 
 	// The first observer of a process fills what all others share.
-	c.measure("the first", func(*told) {})
-	before := c.measure("without workers", func(*told) {})
+	c.measure("the first", func(*watchLog) {})
+	before := c.measure("without workers", func(*watchLog) {})
 
 	began := time.Now()
 	c.each(func(i int) {
@@ -77,13 +77,13 @@ func TestWorkersCostTheObserverNothing(t *testing.T) {
 	})
 	t.Logf("%d Nodes and as many Machines made in %s", workers, time.Since(began).Round(time.Second))
 
-	with := c.measure("with workers", func(told *told) {
-		told.reset()
+	with := c.measure("with workers", func(watched *watchLog) {
+		watched.reset()
 		c.each(c.heartbeat)
 		// An event of a control-plane Node that comes after them shows that whatever there was to tell has been told.
 		c.cordon("master-0")
-		c.wait("the cordon is seen", told.sees("master-0"))
-		told.report(t, "while the status of all workers changes")
+		c.wait("the cordon is seen", watched.sees("master-0"))
+		watched.report(t, "while the status of all workers changes")
 	})
 	if grown := with - before; grown > allowedHeap {
 		t.Errorf("%d workers cost %d bytes of heap, want at most %d", workers, grown, allowedHeap)
@@ -91,14 +91,14 @@ func TestWorkersCostTheObserverNothing(t *testing.T) {
 }
 
 // measure returns how much more heap is in use once an observer knows everything; then it runs more.
-func (c *cluster) measure(when string, more func(*told)) int64 {
+func (c *cluster) measure(when string, more func(*watchLog)) int64 {
 	c.t.Helper()
 	ctx, cancel := context.WithCancel(c.t.Context())
 	defer cancel()
-	told := &told{}
+	watched := &watchLog{}
 	config := rest.CopyConfig(c.config)
-	config.Wrap(told.wrap)
-	// Lines of text are what told can read.
+	config.Wrap(watched.wrap)
+	// Lines of text are what watchLog can read.
 	config.ContentType, config.AcceptContentTypes = "application/json", "application/json"
 	idle := inUse()
 	observer := live.New(live.Config{
@@ -125,12 +125,12 @@ func (c *cluster) measure(when string, more func(*told)) int64 {
 	seen = observe.Observation{}
 	held := inUse() - idle
 	began := time.Now()
-	const looks = 20
-	for range looks {
+	const observations = 20
+	for range observations {
 		observer.Observe(ctx)
 	}
-	c.t.Logf("%s: %d KiB of heap, one observation takes %s", when, held>>10, (time.Since(began) / looks).Round(time.Microsecond))
-	more(told)
+	c.t.Logf("%s: %d KiB of heap, one observation takes %s", when, held>>10, (time.Since(began) / observations).Round(time.Microsecond))
+	more(watched)
 	runtime.KeepAlive(observer)
 	return held
 }
@@ -232,21 +232,21 @@ func (c *cluster) wait(what string, try func() error) {
 	}
 }
 
-// told is what watches said, but for bookmarks, which come as time passes.
-type told struct {
+// watchLog is what watches said, but for bookmarks, which come as time passes.
+type watchLog struct {
 	mu     sync.Mutex
 	bytes  int
 	events []string
 }
 
-func (t *told) reset() {
+func (t *watchLog) reset() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.bytes, t.events = 0, nil
 }
 
 // sees succeeds once an event mentions a name.
-func (t *told) sees(name string) func() error {
+func (t *watchLog) sees(name string) func() error {
 	return func() error {
 		t.mu.Lock()
 		defer t.mu.Unlock()
@@ -260,7 +260,7 @@ func (t *told) sees(name string) func() error {
 }
 
 // report fails the test for every event that is about a worker.
-func (t *told) report(test *testing.T, when string) {
+func (t *watchLog) report(test *testing.T, when string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	test.Logf("%s: watches told %d events in %d bytes", when, len(t.events), t.bytes)
@@ -275,7 +275,7 @@ func (t *told) report(test *testing.T, when string) {
 	}
 }
 
-func (t *told) wrap(next http.RoundTripper) http.RoundTripper {
+func (t *watchLog) wrap(next http.RoundTripper) http.RoundTripper {
 	return roundTripper(func(r *http.Request) (*http.Response, error) {
 		answer, err := next.RoundTrip(r)
 		if err != nil || r.URL.Query().Get("watch") == "" {
@@ -302,7 +302,7 @@ func (t *told) wrap(next http.RoundTripper) http.RoundTripper {
 	})
 }
 
-func (t *told) note(line []byte) {
+func (t *watchLog) note(line []byte) {
 	if len(bytes.TrimSpace(line)) == 0 || bytes.Contains(line, []byte(`"type":"BOOKMARK"`)) {
 		return
 	}
