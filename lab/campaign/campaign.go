@@ -152,7 +152,7 @@ func (c *campaign) walk(ctx context.Context, n int) error {
 	case len(unproven) > 0:
 		c.figures.Unproven[w.Name] = unproven
 	}
-	// What holds is told by its verdict; the scenario can be played again.
+	// For a walk that holds, the verdict is enough; the scenario can be played again.
 	return errors.Join(os.Remove(filepath.Join(folder, history.File)), os.RemoveAll(filepath.Join(folder, history.MonitoringFile)), os.RemoveAll(filepath.Join(folder, "lab")))
 }
 

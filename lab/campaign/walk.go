@@ -21,7 +21,7 @@ const (
 	// longestOpen is the number of moves after which a fault is undone.
 	longestOpen = 3
 	// oneInLarge is how rarely a walk begins with five control planes: they cost
-	// more than they tell.
+	// more than they show.
 	oneInLarge = 6
 )
 

@@ -16,7 +16,7 @@ const (
 	findHost Operation = "find-host"
 )
 
-// HostInfo is what a cloud tells about an instance.
+// HostInfo is what a cloud reports about an instance.
 type HostInfo struct {
 	Name string
 	// Addresses are all that it has, its member's first.

@@ -283,7 +283,7 @@ func (s *Server) ListContainers(_ context.Context, request *runtimeapi.ListConta
 	return response, nil
 }
 
-// ContainerStatus tells the container's state.
+// ContainerStatus returns the container's state.
 func (s *Server) ContainerStatus(_ context.Context, request *runtimeapi.ContainerStatusRequest) (*runtimeapi.ContainerStatusResponse, error) {
 	found, err := s.container(request.GetContainerId())
 	if err != nil {

@@ -74,7 +74,7 @@ func (s *Server) RemovePodSandbox(ctx context.Context, request *runtimeapi.Remov
 	return &runtimeapi.RemovePodSandboxResponse{}, nil
 }
 
-// PodSandboxStatus tells the pod's state and address.
+// PodSandboxStatus returns the pod's state and address.
 func (s *Server) PodSandboxStatus(_ context.Context, request *runtimeapi.PodSandboxStatusRequest) (*runtimeapi.PodSandboxStatusResponse, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

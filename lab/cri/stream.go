@@ -44,17 +44,17 @@ func (s *Server) serveStreams() error {
 	return nil
 }
 
-// Exec tells where to connect to.
+// Exec returns where to connect to.
 func (s *Server) Exec(_ context.Context, request *runtimeapi.ExecRequest) (*runtimeapi.ExecResponse, error) {
 	return s.streams.GetExec(request)
 }
 
-// Attach tells where to connect to.
+// Attach returns where to connect to.
 func (s *Server) Attach(_ context.Context, request *runtimeapi.AttachRequest) (*runtimeapi.AttachResponse, error) {
 	return s.streams.GetAttach(request)
 }
 
-// PortForward tells where to connect to.
+// PortForward returns where to connect to.
 func (s *Server) PortForward(_ context.Context, request *runtimeapi.PortForwardRequest) (*runtimeapi.PortForwardResponse, error) {
 	return s.streams.GetPortForward(request)
 }

@@ -12,10 +12,10 @@ import (
 // drained.
 const Hook = "EtcdQuorumOperator"
 
-// Facts are one look at everything. Kubernetes' objects were read before it
+// Facts are one sample of the cluster. Kubernetes' objects were read before it
 // began and the members are asked in it: what the members say is the newer.
 type Facts struct {
-	// At is when the look began; MembersAt when the members had answered. Both
+	// At is when the sample began; MembersAt when the members had answered. Both
 	// count from the start of the recording.
 	At        time.Duration `json:"at" expr:"-"`
 	MembersAt time.Duration `json:"membersAt" expr:"-"`
@@ -41,11 +41,11 @@ type Facts struct {
 	// ClusterOperator etcd.
 	EtcdConditions     []Condition `json:"etcdConditions" expr:"etcdConditions"`
 	OperatorConditions []Condition `json:"operatorConditions" expr:"operatorConditions"`
-	// Revision is the newest that the etcd resource tells of, Revisions are those of the
+	// Revision is the newest that the etcd resource names, Revisions are those of the
 	// etcd pods.
 	Revision  int        `json:"revision,omitempty" expr:"revision"`
 	Revisions []Revision `json:"revisions,omitempty" expr:"revisions"`
-	// Processes are the running processes of etcd; they are looked for every second.
+	// Processes are the running processes of etcd; they are polled every second.
 	Processes []Process `json:"processes,omitempty" expr:"-"`
 }
 

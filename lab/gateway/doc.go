@@ -1,4 +1,4 @@
-// Package gateway stands between the API server and the etcd cluster that the
+// Package gateway sits between the API server and the etcd cluster that the
 // API server itself helps to change: connections go to members that are ready,
 // and the members are those of the ConfigMap etcd-endpoints.
 //

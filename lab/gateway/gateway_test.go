@@ -20,7 +20,7 @@ import (
 // patience bounds waits for what other goroutines do.
 const patience = 20 * time.Second
 
-// fakeMember is an etcd that tells its own address, and has a /readyz that can be
+// fakeMember is an etcd that reports its own address, and has a /readyz that can be
 // switched.
 type fakeMember struct {
 	address string

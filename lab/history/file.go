@@ -78,7 +78,7 @@ func (w *Writer) write(l line) {
 	}
 }
 
-// Facts records a look.
+// Facts records a sample.
 func (w *Writer) Facts(f facts.Facts) { w.put(line{Facts: &f}) }
 
 // Event records an event.

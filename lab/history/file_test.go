@@ -152,7 +152,7 @@ func TestGapsOfWhatWasSeen(t *testing.T) {
 		want    []Gap
 	}{
 		"none":                               {[]facts.Facts{sample(0, "", ""), sample(2, "", ""), sample(4, "", ""), sample(5, "", "")}, nil},
-		"nobody looked":                      {[]facts.Facts{sample(0, "", ""), sample(4, "", ""), sample(5, "", "")}, []Gap{{0, 4 * s, "members"}, {0, 4 * s, "objects"}}},
+		"nothing was sampled":                {[]facts.Facts{sample(0, "", ""), sample(4, "", ""), sample(5, "", "")}, []Gap{{0, 4 * s, "members"}, {0, 4 * s, "objects"}}},
 		"members did not answer":             {[]facts.Facts{sample(1, "", ""), sample(2, "gone", ""), sample(3, "gone", ""), sample(4, "", ""), sample(5, "", "")}, []Gap{{1 * s, 4 * s, "members"}}},
 		"the API server did not answer":      {[]facts.Facts{sample(1, "", ""), sample(2, "", "gone"), sample(3, "", "gone"), sample(4, "", ""), sample(5, "", "")}, []Gap{{1 * s, 4 * s, "objects"}}},
 		"at the end":                         {[]facts.Facts{sample(0, "", ""), sample(2, "", "")}, []Gap{{2 * s, 5 * s, "members"}, {2 * s, 5 * s, "objects"}}},

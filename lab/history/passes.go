@@ -20,8 +20,8 @@ import (
 var (
 	// PassesFile is the record of the one that the lab keeps running.
 	PassesFile = filepath.Join("lab", "passes.jsonl")
-	// furtherPasses are records of those that a scenario starts besides: what stands
-	// for the star is the operator's name.
+	// furtherPasses are records of the other operators that a scenario starts.
+	// The star is the operator's name.
 	furtherPasses = filepath.Join("lab", "passes-of-*.jsonl")
 )
 
@@ -77,7 +77,7 @@ func True(f Fact) bool { return f != nil && *f }
 // False reports whether the statement is known not to hold.
 func False(f Fact) bool { return f != nil && !*f }
 
-// Health is what the operator's probe of a member told.
+// Health is what the operator's probe of a member found.
 type Health int
 
 // The values of Health.

@@ -15,7 +15,7 @@ import (
 )
 
 // Where the API server writes down requests, from the recording's folder, and what
-// it was told to write down.
+// it was configured to write down.
 var (
 	RequestsFile       = filepath.Join("lab", "apiserver", "audit.log")
 	requestsPolicyFile = filepath.Join("lab", "apiserver", "audit-policy.yaml")

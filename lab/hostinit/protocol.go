@@ -63,7 +63,7 @@ type Config struct {
 // Command is every later message to a host.
 type Command string
 
-// What a host can be told.
+// The commands that a host accepts.
 const (
 	StopKubelet  Command = "stop-kubelet"
 	StartKubelet Command = "start-kubelet"

@@ -165,11 +165,11 @@ func (h *Host) speakThrough(socket int) error {
 	return nil
 }
 
-// answerDeadline is how long a host may take to do what it is told, on a machine that
+// answerDeadline is how long a host may take to carry out a command, on a machine that
 // has much else to do.
 const answerDeadline = time.Minute
 
-// tell sends a message and waits for the answer; the caller holds h.mu.
+// send writes a message and waits for the answer; the caller holds h.mu.
 func (h *Host) send(message any) error { return h.sendWithin(answerDeadline, message) }
 
 func (h *Host) sendWithin(deadline time.Duration, message any) error {

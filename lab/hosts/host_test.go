@@ -21,7 +21,7 @@ func TestAHostThatDoesNotUnderstandIsNoticed(t *testing.T) {
 		deadline time.Duration
 		want     string
 	}{
-		"it does what it is told":              {hostinit.Answer{Protocol: own}, time.Minute, ""},
+		"it carries out the command":           {hostinit.Answer{Protocol: own}, time.Minute, ""},
 		"it says what is wrong":                {hostinit.Answer{Protocol: own, Error: "no such device"}, time.Minute, "no such device"},
 		"it is of another revision":            {hostinit.Answer{Protocol: "other"}, time.Minute, "of different revisions"},
 		"it is of a revision that had no name": {struct{ Error string }{}, time.Minute, "of different revisions"},

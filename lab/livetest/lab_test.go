@@ -629,7 +629,7 @@ func interfaceNames(t *testing.T) []string {
 	return names
 }
 
-// processID tells a process from a later one with the same number.
+// processID distinguishes a process from a later one with the same number.
 type processID struct {
 	pid   int
 	start string

@@ -52,7 +52,7 @@ func Test(r history.Recording, interval time.Duration) string {
 			fmt.Fprintf(&text, "  - {series: '%s{%s}', values: '%s'}\n", name, labelsWithout(s, "instance", "namespace", "pod", "grpc_service", "grpc_type"), values(s))
 		}
 	}
-	// Round trips in the lab tell how busy its machine is, and nothing about the scenario.
+	// Round trips in the lab show how busy its machine is, and nothing about the scenario.
 	text.WriteString("  promql_expr_test:\n  - expr: group by (alertname, node) (last_over_time(ALERTS{alertstate=\"firing\",alertname!=\"etcdMemberCommunicationSlow\"}[1d]))\n")
 	fmt.Fprintf(&text, "    eval_time: %s\n", end*stretch)
 	return text.String()

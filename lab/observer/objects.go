@@ -29,7 +29,7 @@ const (
 	roleLabel        = "machine.openshift.io/cluster-api-machine-role"
 )
 
-// Resources that are looked at.
+// Resources that are observed.
 var (
 	Machines    = schema.GroupVersionResource{Group: "machine.openshift.io", Version: "v1beta1", Resource: "machines"}
 	machineSets = schema.GroupVersionResource{Group: "machine.openshift.io", Version: "v1", Resource: "controlplanemachinesets"}

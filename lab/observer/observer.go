@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// interval is from the beginning of one look to that of the next.
+	// interval is from the beginning of one sample to that of the next.
 	interval = 250 * time.Millisecond
 	// objectsInterval is between two readings of the objects, which cost the API
 	// server more than members are asked.
@@ -35,12 +35,12 @@ type Settings struct {
 	Addresses []string
 	// Now counts from the start of the recording.
 	Now func() time.Duration
-	// Look gets every look, Event every event; both must return quickly.
+	// Sample gets every sample, Event every event; both must return quickly.
 	Sample func(facts.Facts)
 	Event  func(facts.Event)
 }
 
-// Observer looks at a lab.
+// Observer samples a lab.
 type Observer struct {
 	settings  Settings
 	addresses []string
@@ -53,7 +53,7 @@ type Observer struct {
 	processes []facts.Process
 }
 
-// New returns an Observer that has not looked yet.
+// New returns an Observer that has no sample yet.
 func New(settings Settings) *Observer {
 	return &Observer{
 		settings: settings, addresses: slices.Clone(settings.Addresses), reported: map[string]bool{},
@@ -61,7 +61,7 @@ func New(settings Settings) *Observer {
 	}
 }
 
-// Run looks until ctx ends.
+// Run takes samples until ctx ends.
 func (o *Observer) Run(ctx context.Context) {
 	var others sync.WaitGroup
 	others.Go(func() { o.watchEvents(ctx) })

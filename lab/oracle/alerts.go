@@ -65,7 +65,7 @@ func (a alert) String() string {
 	return a.name + " of " + a.node + " is " + a.state
 }
 
-// monitoring: alerts tell of faults, and of nothing else. Most faults of the lab are over before
+// monitoring: alerts report faults, and nothing else. Most faults of the lab are over before
 // an alert would fire, so a pending one counts as raised. It returns the table.
 func (j *judge) monitoring() []Raised {
 	switch m := j.Monitoring; {
@@ -103,7 +103,7 @@ func (j *judge) samplesWithin(from, to time.Duration) []facts.Facts {
 	return slices.DeleteFunc(slices.Clone(j.Facts), func(f facts.Facts) bool { return f.At < from || to < f.At })
 }
 
-// claimUnlessStrained is claim about what a machine that stands still brings about too: alerts come late, or say that all is slow.
+// claimUnlessStrained is claim for faults that a stalled machine causes too: alerts come late, or say that all is slow.
 func (j *judge) claimUnlessStrained(text string, faults []fault, evidence string) {
 	if len(faults) > 0 && slices.ContainsFunc(j.claims, func(c Claim) bool { return c.Strained }) {
 		j.strained(text, faults[0].text, faults[0].at...)

@@ -19,11 +19,11 @@ const (
 	stepGrace = 2 * time.Second
 )
 
-// change is one of the member list that was seen between two looks.
+// change is a change of the member list that was seen between two samples.
 type change struct {
 	// action is one of history's words.
 	action string
-	// member is who was added, promoted or removed, as the last look with it saw it.
+	// member is who was added, promoted or removed, from the last sample that has it.
 	member facts.Member
 	// After lo and not after hi it was done.
 	lo, hi        time.Duration
@@ -38,8 +38,8 @@ func (c change) String() string {
 	return fmt.Sprintf("%s was %s at %s", label(c.member), what, seconds(c.hi))
 }
 
-// findChanges finds all changes of the newest list. A look in which only members
-// answered that were behind says nothing new.
+// findChanges finds all changes of the newest list. A sample says nothing new
+// if only lagging members answered.
 func (j *judge) findChanges() []change {
 	var changes []change
 	var before facts.Facts
@@ -188,7 +188,7 @@ func (j *judge) changes() {
 }
 
 // dead reports whether the voter was removed as one that is down: the pass that
-// decided it says so. The last look before the removal may have met a member that
+// decided it says so. The last sample before the removal may have met a member that
 // was busy with it.
 func (c change) dead() bool {
 	if c.decided == nil {

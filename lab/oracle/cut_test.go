@@ -18,7 +18,7 @@ func (w *world) cut(at time.Duration) {
 	w.Steps, w.Finals, w.Hashes, w.Load = nil, nil, nil, history.LoadSpan{}
 }
 
-// everyOther has objects read in every other look only, as on a real lab.
+// everyOther has objects read in every other sample only, as on a real lab.
 func (w *world) everyOther() {
 	for i := 1; i < len(w.Facts); i += 2 {
 		members, lists, at, membersAt := w.Facts[i].Members, w.Facts[i].Lists, w.Facts[i].At, w.Facts[i].MembersAt
@@ -116,7 +116,7 @@ func TestWhatTheScenarioMayHaveDoneWhenTheRecordingBreaksOffIsNotHeldAgainstAnyb
 
 func TestAnEvictionRightBeforeTheRecordingBreaksOffIsHeldAgainstNobody(t *testing.T) {
 	w := play(stages())
-	// A fourth guard has become Ready, which the next look would have shown.
+	// A fourth guard has become Ready, which the next sample would have shown.
 	w.evict(14900*time.Millisecond, "etcd-guard-mb", 201)
 	w.cut(14800 * time.Millisecond)
 	if got := Judge(w.Recording).Claim("no eviction is granted that the budget must refuse"); got.Result != Holds {

@@ -13,7 +13,7 @@ const firstMember = "etcd-bootstrap"
 // trial is what the etcd is called that an installer tries flags with, in an empty folder.
 const trial = "try"
 
-// mustRemain is how many voters must remain when a healthy member goes (rules R6.3, R15.2).
+// mustRemain is how many voters must remain when a healthy member is removed (rules R6.3, R15.2).
 func mustRemain(delayed bool, member string, desired int) int {
 	switch {
 	case member != firstMember:
@@ -24,7 +24,7 @@ func mustRemain(delayed bool, member string, desired int) int {
 	return min(desired, 3)
 }
 
-// installation: when the first member goes.
+// installation: when the first member is removed.
 func (j *judge) installation() {
 	began := func(f facts.Facts) bool { return f.Member(firstMember).ID != "" }
 	if !slices.ContainsFunc(j.fresh(false), began) {

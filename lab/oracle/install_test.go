@@ -14,10 +14,10 @@ func TestTheFirstMemberIsRemovedWhenThreeOthersVote(t *testing.T) {
 		delayed     bool
 		stays, gone Result
 	}{
-		"it goes when three vote":                 {12 * second, false, Holds, Holds},
-		"it goes while the third is a learner":    {8 * second, false, Broken, Holds},
-		"two are enough if its host is the third": {8 * second, true, Holds, Holds},
-		"it never goes":                           {time.Hour, false, Holds, Broken},
+		"it is removed when three vote":              {12 * second, false, Holds, Holds},
+		"it is removed while the third is a learner": {8 * second, false, Broken, Holds},
+		"two are enough if its host is the third":    {8 * second, true, Holds, Holds},
+		"it is never removed":                        {time.Hour, false, Holds, Broken},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := play([]stage{{10 * second, "a b -c", "a b c", 2}, {10 * second, "a b c", "a b c", 2}})
@@ -44,7 +44,7 @@ func TestTheOnlyNodeRunsOneEtcdAtATime(t *testing.T) {
 	w := play([]stage{{10 * second, "a", "a", 0}})
 	w.Start.ControlPlanes = 1
 	w.Hashes = w.Hashes[:1]
-	// Its pod is replaced, and nobody else tells of it.
+	// Its pod is replaced, and nobody else reports it.
 	w.Facts = slices.DeleteFunc(w.Facts, func(f facts.Facts) bool { return f.At > 2*second && f.At < 7*second })
 	verdict := Judge(w.Recording)
 	if alone, recorded := verdict.Claim(claim), verdict.Claim("everything was recorded"); alone.Result != Holds || recorded.Result != Holds {

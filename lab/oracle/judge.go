@@ -19,7 +19,7 @@ type judge struct {
 	claims  []Claim
 	notes   []string
 	assumed []string
-	// looks are what fresh has found.
+	// samples caches the results of fresh.
 	samples map[bool][]facts.Facts
 	// restored: the recording begins with a restore, after which nobody knows what keys hold until they are read.
 	restored bool
@@ -135,7 +135,7 @@ func (j *judge) recorded() {
 		return
 	}
 	if len(j.Facts) == 0 {
-		j.unproven(text, "", "nothing was looked at")
+		j.unproven(text, "", "nothing was sampled")
 		return
 	}
 	gaps := slices.DeleteFunc(j.Gaps(j.Facts[0].At, j.End.At-j.afterLastSample(), longestGap), j.dark)
@@ -148,7 +148,7 @@ func (j *judge) recorded() {
 		j.strained(text, fmt.Sprintf("the %s were not seen for %s from %s on, more than %s (%d such gaps)", worst.Of, seconds(worst.Length()), seconds(worst.From), longestGap, len(gaps)), worst.From)
 		return
 	}
-	j.claim(text, "", nil, fmt.Sprintf("%d looks in %s, none more than %s apart", len(j.Facts), seconds(j.End.At-j.Facts[0].At), longestGap))
+	j.claim(text, "", nil, fmt.Sprintf("%d samples in %s, none more than %s apart", len(j.Facts), seconds(j.End.At-j.Facts[0].At), longestGap))
 }
 
 // restartTime is how long the only member may be away when its pod is replaced.
@@ -209,8 +209,8 @@ func (j *judge) stoppedAt() []time.Duration {
 	return times(at...)
 }
 
-// fresh returns the looks whose members answered, and whose objects were read
-// in the same look if objects is set.
+// fresh returns the samples whose members answered, and whose objects were read
+// in the same sample if objects is set.
 func (j *judge) fresh(objects bool) []facts.Facts {
 	if samples, known := j.samples[objects]; known {
 		return samples
@@ -248,7 +248,7 @@ func newLasting(grace time.Duration) *lasting {
 	return &lasting{grace: grace, since: map[string]time.Duration{}, found: map[string]bool{}}
 }
 
-// look notes whether it is wrong for the subject; it returns true once per span,
+// observe notes whether it is wrong for the subject; it returns true once per span,
 // when the grace is over.
 func (l *lasting) observe(subject string, at time.Duration, wrong bool) bool {
 	if !wrong {
@@ -271,7 +271,7 @@ func (l *lasting) observe(subject string, at time.Duration, wrong bool) bool {
 // breaks off says nothing about it.
 func (j *judge) end() {
 	if len(j.Facts) == 0 {
-		j.unproven("the cluster is whole at the end", "L1 L2", "nothing was looked at")
+		j.unproven("the cluster is whole at the end", "L1 L2", "nothing was sampled")
 		return
 	}
 	last := j.Facts[len(j.Facts)-1]
@@ -301,7 +301,7 @@ func (j *judge) end() {
 
 // assumptions are what the judgement rests on without having seen it.
 func (j *judge) assumptions() {
-	j.assume("that nothing began and ended between two looks, a quarter of a second apart at best")
+	j.assume("that nothing began and ended between two samples, a quarter of a second apart at best")
 	if j.Start.ByHand {
 		return
 	}
@@ -311,12 +311,12 @@ func (j *judge) assumptions() {
 		j.assume("nothing about clusters whose bootstrap is not complete (I12): this one's was")
 	}
 	if unseen := j.readBetween(); unseen > 0 {
-		j.assume(fmt.Sprintf("that objects were as before and after in %d looks that could not read them anew", unseen))
+		j.assume(fmt.Sprintf("that objects were as before and after in %d samples that could not read them anew", unseen))
 	}
 }
 
-// readBetween counts looks whose objects are of an earlier reading that failed to be
-// repeated.
+// readBetween counts samples that repeat earlier objects because a new read
+// failed.
 func (j *judge) readBetween() int {
 	count := 0
 	for _, f := range j.Facts {
@@ -327,7 +327,7 @@ func (j *judge) readBetween() int {
 	return count
 }
 
-// describe tells what the run was.
+// describe notes what the run was.
 func (j *judge) describe() {
 	where := "the API server kept its data in the members' cluster"
 	if j.Start.PrivateEtcd {

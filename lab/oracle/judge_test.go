@@ -15,8 +15,8 @@ import (
 
 const second = time.Second
 
-// world makes the recording of a replacement that went as it should, look by
-// look; tests bend it.
+// world makes the recording of a replacement that went as it should, sample by
+// sample; tests bend it.
 type world struct {
 	history.Recording
 }
@@ -135,7 +135,7 @@ func (w *world) decide() {
 
 func fact(holds bool) history.Fact { return &holds }
 
-// passOf is the pass that sees the look.
+// passOf is the pass that sees the sample.
 func passOf(f facts.Facts) history.Pass {
 	p := history.Pass{At: f.At}
 	s := &p.Snapshot
@@ -270,7 +270,7 @@ func (w *world) operations(until time.Duration) {
 	}
 }
 
-// change bends the looks between two times.
+// change bends the samples between two times.
 func (w *world) change(from, to time.Duration, bend func(*facts.Facts)) {
 	for i := range w.Facts {
 		if f := &w.Facts[i]; f.At >= from && f.At < to {
@@ -322,7 +322,7 @@ func TestACorrectReplacementHolds(t *testing.T) {
 		t.Errorf("only %d claims:\n%s", len(verdict.Claims), verdict)
 	}
 	if text := verdict.String(); !strings.Contains(text, "md promoted") || !strings.Contains(text, "ma removed") || !strings.Contains(text, "verdict of test: holds") {
-		t.Errorf("the verdict does not tell what happened:\n%s", text)
+		t.Errorf("the verdict does not report what happened:\n%s", text)
 	}
 }
 
@@ -394,8 +394,8 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 				w.Intervals = append(w.Intervals, history.Interval{From: 11 * second, To: 12 * second, What: history.HostDown, Subject: host})
 			}
 		}, recorded, NotProven, "were not seen for"},
-		"a recording whose looks end long before it": {nil, func(w *world) { w.End.At += 10 * second }, recorded, NotProven, "were not seen for 8.2 s"},
-		"a step that failed":                         {nil, func(w *world) { w.End.Stopped = "line 3: no" }, steps, Broken, "line 3: no"},
+		"a recording whose samples end long before it": {nil, func(w *world) { w.End.At += 10 * second }, recorded, NotProven, "were not seen for 8.2 s"},
+		"a step that failed":                           {nil, func(w *world) { w.End.Stopped = "line 3: no" }, steps, Broken, "line 3: no"},
 		"a step that the lab could not take": {nil, func(w *world) {
 			w.End.Stopped, w.Steps = "line 3: no", []history.Step{{Name: "slow-etcd mb", To: 3 * second, Failed: "no", Untaken: true}}
 		}, steps, NotProven, "line 3: no"},
@@ -542,7 +542,7 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		"processes that nobody saw": {nil, func(w *world) {
 			w.change(0, time.Hour, func(f *facts.Facts) { f.Processes = nil })
 		}, restarted, NotProven, "no process of etcd was seen"},
-		"a deleting Machine of which nobody tells": {nil, func(w *world) {
+		"a deleting Machine that nobody reports": {nil, func(w *world) {
 			w.change(8*second, 21*second, func(f *facts.Facts) { f.EtcdConditions = nil })
 		}, reported, Broken, "none named Machine ma for 12s at 20.0 s"},
 		"a condition without a Reason": {nil, func(w *world) {
@@ -681,8 +681,8 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 // timeInEvidence finds the times in an evidence.
 var timeInEvidence = regexp.MustCompile(`\b(?:at|from|of|and) (-?\d+\.\d+) s\b`)
 
-// requireTimes: each claim that does not hold has the times that its evidence tells,
-// and what must be so at the end that of the end.
+// requireTimes: a claim that does not hold has the times in its evidence.
+// A claim about the end has the time of the end.
 func requireTimes(t *testing.T, verdict Verdict) {
 	t.Helper()
 	for _, c := range verdict.Claims {
@@ -752,7 +752,7 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 				w.Intervals = append(w.Intervals, history.Interval{From: 10 * second, To: 45 * second, What: history.HostDown, Subject: host})
 			}
 		}},
-		"a dead voter goes, where the scenario kills one": {dead, func(w *world) { w.Start.MinVoters = 2 }},
+		"a dead voter is removed, where the scenario kills one": {dead, func(w *world) { w.Start.MinVoters = 2 }},
 		"a write whose outcome is unknown was done": {nil, func(w *world) {
 			w.putAt(3 * second).Outcome = history.Unknown
 		}},
@@ -785,7 +785,7 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 			w.pass(24 * second).At += 50 * time.Millisecond
 			w.order()
 		}},
-		"a pass that was stopped while it looked saw the rest when it went on": {nil, func(w *world) {
+		"a pass that was stopped while it observed saw the rest when it went on": {nil, func(w *world) {
 			w.second(10*second, time.Hour)
 			w.pass(8 * second).Snapshot.Members = w.pass(24 * second).Snapshot.Members
 			w.pause(9*second, 24*second, 0)
@@ -802,7 +802,7 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 		"a guard that can be spared is evicted": {nil, func(w *world) {
 			w.evict(8*second, "etcd-guard-mb", 201)
 		}},
-		"a guard is evicted between two looks, when another one has become Ready": {nil, func(w *world) {
+		"a guard is evicted between two samples, when another one has become Ready": {nil, func(w *world) {
 			w.change(0, 8*second, func(f *facts.Facts) { f.Guards[2].Ready = false })
 			w.evict(7900*time.Millisecond, "etcd-guard-mb", 201)
 		}},
@@ -853,11 +853,11 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 				}
 			})
 		}},
-		"nobody tells of a Machine while the operator is down": {nil, func(w *world) {
+		"nobody reports a Machine while the operator is down": {nil, func(w *world) {
 			w.Intervals = []history.Interval{{From: 8 * second, To: 9 * second, What: history.OperatorDown}}
 			w.change(8*second, 18*second, func(f *facts.Facts) { f.EtcdConditions = nil })
 		}},
-		"nobody tells of a Machine that only waits for its drain": {append(stages()[:6], stage{20 * second, "b c d", "-a. b c d", 2}, stage{5 * second, "b c d", "b c d", 2}), func(w *world) {
+		"nobody reports a Machine that only waits for its drain": {append(stages()[:6], stage{20 * second, "b c d", "-a. b c d", 2}, stage{5 * second, "b c d", "b c d", 2}), func(w *world) {
 			w.change(27*second, time.Hour, func(f *facts.Facts) { f.EtcdConditions = nil })
 		}},
 		"a pass that knows little and waits": {nil, func(w *world) {
@@ -883,7 +883,7 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 			w.pass(8 * second).Seen = json.RawMessage(`{"Members":[{"ID":1,"AppliedIndex":8000},{"ID":2,"AppliedIndex":9000}]}`)
 			w.pass(8 * second).Guard.MinAvailable = 1
 		}},
-		"a look of members that are behind": {nil, func(w *world) {
+		"a sample of members that are behind": {nil, func(w *world) {
 			w.change(0, time.Hour, func(f *facts.Facts) { f.Lists[0].Applied = 9 })
 			w.change(22*second, 22500*time.Millisecond, func(f *facts.Facts) {
 				f.Lists, f.Members[3] = []facts.List{{From: "10.b", Applied: 8}}, facts.Member{ID: "id-md", Name: "md", Address: "10.d", Learner: true, Started: true}
@@ -955,15 +955,15 @@ func TestWhatIsTakenOnTrustIsSaid(t *testing.T) {
 		want string
 		said bool
 	}{
-		"nothing happened between looks":              {nil, "between two looks", true},
+		"nothing happened between samples":            {nil, "between two samples", true},
 		"a bootstrap that was complete":               {nil, "(I12)", true},
 		"a bootstrap that was not complete":           {func(w *world) { w.pass(8 * second).Snapshot.BootstrapComplete = fact(false) }, "(I12)", false},
 		"no two passes that saw the same":             {nil, "(I7)", true},
 		"two passes that saw the same":                {func(w *world) { w.pass(8 * second).Seen = w.pass(9 * second).Seen }, "(I7)", false},
 		"evictions that were written down":            {nil, "evicted a guard", false},
 		"evictions of the scenario alone":             {func(w *world) { w.EvictionsWritten = false }, "evicted a guard", true},
-		"looks that could not read objects":           {func(w *world) { w.change(8*second, 9*second, func(f *facts.Facts) { f.ObjectsProblem = "busy" }) }, "in 4 looks", true},
-		"looks that could all read objects":           {nil, "could not read them", false},
+		"samples that could not read objects":         {func(w *world) { w.change(8*second, 9*second, func(f *facts.Facts) { f.ObjectsProblem = "busy" }) }, "in 4 samples", true},
+		"samples that could all read objects":         {nil, "could not read them", false},
 		"who wrote, where two operators ran":          {func(w *world) { w.second(9*second, time.Hour); w.pause(8*second, 90*second, 0) }, "tell them apart", true},
 		"who wrote, where one did":                    {nil, "tell them apart", false},
 		"the operator's word, where there is none":    {func(w *world) { w.Start.ByHand = true }, "(I6)", false},

@@ -62,7 +62,7 @@ func (j *judge) voters() {
 	j.claim("after each removal healthy voters are a quorum", "I1 I5 R6.1", quorum, "")
 }
 
-// removals judges what went between two looks.
+// removals judges what was removed between two samples.
 func (j *judge) removals(before, after facts.Facts) (needed, quorum []fault) {
 	remaining := map[string]bool{}
 	for _, m := range after.Members {
@@ -79,7 +79,7 @@ func (j *judge) removals(before, after facts.Facts) (needed, quorum []fault) {
 			needed = append(needed, faultAt(times(after.MembersAt), "%s at %s, with %d left of %d", label(m), seconds(after.MembersAt), voters, after.Desired))
 		}
 		// One that is just busy with the change may not have answered in time: it
-		// counts as the look before saw it.
+		// counts as the sample before saw it.
 		well := healthy
 		for _, other := range after.Members {
 			if other.Voter && !other.Healthy && before.Member(other.Name).Healthy && !j.during(history.HostDown, other.Name, after.MembersAt, recent) {
@@ -137,7 +137,7 @@ func (j *judge) joining() {
 	j.claim("nobody is promoted on a Machine that is deleting or has no hook", "I9 R5.2", unhooked, "")
 }
 
-// readAfter returns the first of the looks whose objects were read after that
+// readAfter returns the first of the samples whose objects were read after that
 // time, if there is one.
 func readAfter(samples []facts.Facts, at time.Duration) (after facts.Facts, read bool) {
 	for _, f := range samples {
@@ -148,7 +148,7 @@ func readAfter(samples []facts.Facts, at time.Duration) (after facts.Facts, read
 	return facts.Facts{}, false
 }
 
-// unfit says why a member should not have been promoted between two looks: what
+// unfit says why a member should not have been promoted between two samples: what
 // spoke against it was so before and after.
 func unfit(before, after facts.Facts, m facts.Member) string {
 	if before.ObjectsProblem != "" || after.ObjectsProblem != "" {

@@ -428,8 +428,8 @@ func (j *judge) sawOtherwise(pass history.Pass) string {
 	return ""
 }
 
-// observedBy is when the pass had seen all that it saw: one that is stopped while it
-// looks sees the rest when it goes on.
+// observedBy is when the pass finished observing. A pass that is stopped
+// meanwhile sees the rest when it resumes.
 func (j *judge) observedBy(pass history.Pass) time.Duration {
 	until := pass.At + seenAfter
 	for _, i := range j.Intervals {

@@ -14,7 +14,7 @@ const (
 	// hookGrace is how long a Machine may be without the hook.
 	hookGrace = 30 * time.Second
 	// budgetGrace is how long the budget may lag behind Machines and members: the
-	// operator looks every 15 s while something is in flight.
+	// operator observes every 15 s while something is in flight.
 	budgetGrace = 20 * time.Second
 	// evictionGrace is how long the budget must have been too low for an eviction
 	// to be held against it.
@@ -27,7 +27,7 @@ const (
 	restartGrace = 45 * time.Second
 )
 
-// machineKey tells a Machine from a later one with its name.
+// machineKey distinguishes a Machine from a later one with its name.
 func machineKey(m facts.Machine) string { return m.Name + " " + m.UID }
 
 // hooks: the hook as the rules say.
@@ -153,9 +153,9 @@ func (j *judge) guardEvictions() []eviction {
 	return all
 }
 
-// wrongEvictions finds guards whose eviction was granted although too few were
-// left, and had been too few to spare one in every look for a while in which an
-// operator could have told; and those that cost quorum a vote that had been needed
+// wrongEvictions finds two kinds of granted evictions. Wrong: too few guards
+// were left, and none could be spared for long enough that an operator could
+// have known. Fatal: quorum lost a vote that it had needed
 // for as long as readiness takes.
 func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
 	samples := j.fresh(true)
@@ -168,7 +168,7 @@ func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
 		last := before[len(before)-1]
 		guard := slices.IndexFunc(last.Guards, func(g facts.Guard) bool { return g.Name == e.pod })
 		if guard < 0 || !last.Guards[guard].Ready || last.Guards[guard].Deleting {
-			// One that is not Ready protects nothing, and one that goes is gone.
+			// One that is not Ready protects nothing, and one that is deleting counts as gone.
 			continue
 		}
 		if !j.unled(e.at) && !slices.ContainsFunc(before, func(f facts.Facts) bool { return readyGuards(f) > leastAvailable(f) }) && !spared(samples, e) {
@@ -183,9 +183,9 @@ func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
 	return wrong, fatal
 }
 
-// spared reports whether the first look after an eviction finds as many other guards
+// spared reports whether the first sample after an eviction finds as many other guards
 // Ready as must stay: one of them may have become Ready right before it. Where there
-// is no such look nobody knows.
+// is no such sample nobody knows.
 func spared(samples []facts.Facts, e eviction) bool {
 	i := slices.IndexFunc(samples, func(f facts.Facts) bool { return f.ObjectsAt > e.at })
 	if i < 0 {
@@ -196,7 +196,7 @@ func spared(samples []facts.Facts, e eviction) bool {
 	return readyGuards(after) >= leastAvailable(after)
 }
 
-// samplesReadWithin returns the looks between two times, objects and members both.
+// samplesReadWithin returns the samples between two times, objects and members both.
 func samplesReadWithin(samples []facts.Facts, from, to time.Duration) []facts.Facts {
 	var between []facts.Facts
 	for _, f := range samples {

@@ -18,7 +18,7 @@ const restartExcuse = 90 * time.Second
 // restart is another etcd for a voter than the one before.
 type restart struct {
 	voter facts.Member
-	// look is the first one with it.
+	// sample is the first one with it.
 	sample facts.Facts
 }
 

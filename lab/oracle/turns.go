@@ -13,8 +13,8 @@ const (
 	// wakeGrace is how long an operator that was stopped may go on looking and deciding:
 	// for the 10 s in which a lease can be renewed it tries that before it ends.
 	wakeGrace = 15 * time.Second
-	// wakeRecordLag is how much later than it was done it may be written down that an operator
-	// goes on.
+	// wakeRecordLag is how late the recording may note that an operator
+	// has resumed.
 	wakeRecordLag = time.Second
 )
 

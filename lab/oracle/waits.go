@@ -10,8 +10,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/facts"
 )
 
-// silence is how long a Machine may be deleting, with a member or the hook, and no
-// condition tell of it: the operator has to see it and to write what it says. A
+// silence is how long a Machine may be deleting, with a member or the hook, before a
+// condition must report it. The operator has to see it and write the condition. A
 // pass waits up to 5 s for a member that hangs (R10.3), and the one that was under
 // way when the Machine was deleted did not see it yet.
 const silence = 12 * time.Second
@@ -48,7 +48,7 @@ func (j *judge) waits() {
 	j.claim(text, "L4 R9.1 R9.2", silent, fmt.Sprintf("%d Machines", len(waiting)))
 }
 
-// hasCondition reports whether a condition that says that something goes on, or is wrong,
+// hasCondition reports whether a condition that says that something is in progress or wrong,
 // names one of them and has a Reason.
 func hasCondition(conditions []facts.Condition, names []string) bool {
 	return slices.ContainsFunc(conditions, func(c facts.Condition) bool {

@@ -131,7 +131,7 @@ func (p *Plane) etcdFiles() map[string]string {
 	return apiServerInput{authorities: p.files.EtcdAuthority(), certificate: p.files.EtcdClient() + ".crt", key: p.files.EtcdClient() + ".key"}.files()
 }
 
-// apiServerPod stands where the API server's static pod does. It only waits: the lab has
+// apiServerPod takes the place of the API server's static pod. It only waits: the lab has
 // one API server, beside the hosts.
 const apiServerPod = `apiVersion: v1
 kind: Pod

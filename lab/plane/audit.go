@@ -19,7 +19,7 @@ func (e *ForbiddenError) Error() string {
 }
 
 // watchAudit ends the lab a while after the first request of the operator that was forbidden; what else was forbidden
-// until then is told as well.
+// until then is reported as well.
 func (p *Plane) watchAudit(ctx context.Context) {
 	ticker := time.NewTicker(auditInterval)
 	defer ticker.Stop()

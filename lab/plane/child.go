@@ -66,7 +66,7 @@ func (p *Plane) start(c *child, crashed func(error)) error {
 }
 
 // temporary is the temporary folder of all that runs outside hosts: what is left
-// there, such as private keys of the operator, goes with the lab.
+// there, such as private keys of the operator, is deleted with the lab.
 func (p *Plane) temporary() string { return filepath.Join(p.options.Work, "tmp") }
 
 func (p *Plane) logPath(name string) string {

@@ -50,7 +50,7 @@ var forRender = map[string]string{
 	"Network/cluster":             "cluster-network-02-config.yml",
 }
 
-// bootstrap powers on the host that the cluster begins on: the only node, or one that goes later.
+// bootstrap powers on the host that the cluster begins on: the only node, or one that is removed later.
 // It returns when its etcd is about to run.
 func (p *Plane) bootstrap(ctx context.Context, node *hosts.Host) error {
 	p.first = node

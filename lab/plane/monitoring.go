@@ -21,7 +21,7 @@ import (
 // servingCert is where the operator's pod has the certificate of its Service.
 const servingCert = runDir + "/secrets/serving-cert/tls"
 
-// followInterval is the time between two looks for the targets of Prometheus.
+// followInterval is the time between two polls for the targets of Prometheus.
 const followInterval = 2 * time.Second
 
 // startMonitoring runs Prometheus, if the machine has it. The operator must start later, or

@@ -9,7 +9,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/scenario"
 )
 
-// assertion is one that is being checked on every look.
+// assertion is one that is being checked on every sample.
 type assertion struct {
 	scenario.Assertion
 	// since is when it began not to hold, broken that this has counted.
@@ -18,7 +18,7 @@ type assertion struct {
 	broken bool
 }
 
-// check asks about a look, unless that saw no member at all and tells nothing;
+// check evaluates a sample, unless that saw no member at all;
 // failed is called the first time that it counts.
 func (a *assertion) check(f facts.Facts, failed func(text string)) {
 	if a.broken || f.MembersProblem != "" {

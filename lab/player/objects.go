@@ -67,7 +67,7 @@ func (p *Player) machines() dynamic.ResourceInterface {
 	return p.dynamic.Resource(observer.Machines).Namespace(machineNamespace)
 }
 
-// place is what a host is for, and where it stands.
+// place is what a host is for, and where it is.
 type place struct{ role, zone string }
 
 func (p *Player) learnPlaces(ctx context.Context) error {

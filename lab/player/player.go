@@ -94,7 +94,7 @@ type Player struct {
 }
 
 // Play plays a scenario in the lab that the environment points to, as it does
-// for the commands of `etcdlab exec`, and tells on out how it goes.
+// for the commands of `etcdlab exec`, and reports progress on out.
 func Play(ctx context.Context, config Config, out io.Writer) error {
 	parsed, err := scenario.Parse(config.File, []byte(config.Source), config.Seed)
 	if err != nil {
@@ -190,7 +190,7 @@ func (p *Player) play(ctx context.Context) error {
 	defer around.Wait()
 	defer stopWatching()
 
-	if err := p.await(ctx, "the first look", time.Minute, func(f facts.Facts) (bool, error) {
+	if err := p.await(ctx, "the first sample", time.Minute, func(f facts.Facts) (bool, error) {
 		return f.MembersProblem == "" && f.ObjectsProblem == "" && len(f.Members) > 0, nil
 	}); err != nil {
 		return err
@@ -312,7 +312,7 @@ func (p *Player) say(format string, arguments ...any) {
 	p.progress.update(func(t *Progress) { t.Line, t.Elapsed = fmt.Sprintf(format, arguments...), p.writer.Now() })
 }
 
-// look takes one look of the observer.
+// addSample takes one sample from the observer.
 func (p *Player) addSample(f facts.Facts) {
 	p.writer.Facts(f)
 	p.mu.Lock()
@@ -336,7 +336,7 @@ func (p *Player) event(e facts.Event) {
 	p.events = append(p.events, e)
 }
 
-// now returns the latest look, its number, and a channel that is closed by the
+// now returns the latest sample, its number, and a channel that is closed by the
 // next one.
 func (p *Player) now() (facts.Facts, int, <-chan struct{}) {
 	p.mu.Lock()
@@ -344,7 +344,7 @@ func (p *Player) now() (facts.Facts, int, <-chan struct{}) {
 	return p.latest, p.samples, p.sampled
 }
 
-// await returns when ask says yes about a look; what names it in the error.
+// await returns when ask says yes about a sample; what names it in the error.
 func (p *Player) await(ctx context.Context, what string, within time.Duration, ask func(facts.Facts) (bool, error)) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, within, fmt.Errorf("not so within %s: %s", within, what))
 	defer cancel()

@@ -45,10 +45,10 @@ func newPlayer(t *testing.T, text string) (p *Player, recording func() history.R
 	}
 }
 
-// blind is the number of voters of a look that saw nobody.
+// blind is the number of voters of a sample that saw nobody.
 const blind = -1
 
-// voters is a look with that many.
+// voters is a sample with that many.
 func voters(at time.Duration, n int) facts.Facts {
 	f := facts.Facts{At: at, Desired: 3}
 	if n == blind {
@@ -101,14 +101,14 @@ func TestWaitHoldAndExpect(t *testing.T) {
 		samples []int
 		want    string
 	}{
-		"wait ends with the look that holds":      {"wait: {until: voters == 3}", []int{2, 2, 3}, ""},
-		"wait fails after its deadline":           {"wait: {until: voters == 3, within: 50ms}", []int{2, 2, 2}, "not so within 50ms: voters == 3"},
-		"wait tells why it could not be asked":    {"wait: {until: 'members[7].voter', within: 50ms}", []int{2}, "out of range"},
-		"hold holds":                              {"hold: {that: voters == 3, for: 50ms}", []int{3, 3, 3}, ""},
-		"hold passes over a look that saw nobody": {"hold: {that: voters == 3, for: 50ms}", []int{3, blind, 3}, ""},
-		"hold fails with the look that does not":  {"hold: {that: voters == 3, for: 10s}", []int{3, 3, 2}, "did not hold all the time: voters == 3"},
-		"expect is asked at once":                 {"expect: {that: voters == 3}", []int{2}, "not so: voters == 3"},
-		"expect with a deadline is waited for":    {"expect: {that: voters == 3, within: 10s}", []int{2, 3}, ""},
+		"wait ends with the sample that holds":      {"wait: {until: voters == 3}", []int{2, 2, 3}, ""},
+		"wait fails after its deadline":             {"wait: {until: voters == 3, within: 50ms}", []int{2, 2, 2}, "not so within 50ms: voters == 3"},
+		"wait reports why it could not be asked":    {"wait: {until: 'members[7].voter', within: 50ms}", []int{2}, "out of range"},
+		"hold holds":                                {"hold: {that: voters == 3, for: 50ms}", []int{3, 3, 3}, ""},
+		"hold passes over a sample that saw nobody": {"hold: {that: voters == 3, for: 50ms}", []int{3, blind, 3}, ""},
+		"hold fails with the sample that does not":  {"hold: {that: voters == 3, for: 10s}", []int{3, 3, 2}, "did not hold all the time: voters == 3"},
+		"expect is asked at once":                   {"expect: {that: voters == 3}", []int{2}, "not so: voters == 3"},
+		"expect with a deadline is waited for":      {"expect: {that: voters == 3, within: 10s}", []int{2, 3}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, _ := newPlayer(t, "name: s\nsteps:\n- "+test.step+"\n")
@@ -174,7 +174,7 @@ func TestAKilledEtcdIsDownUntilAnotherOneAnswers(t *testing.T) {
 	for _, f := range []facts.Facts{sample(3*time.Second, 7, true), sample(4*time.Second, 0, false), sample(5*time.Second, 8, false)} {
 		p.addSample(f)
 		if startedAgain(before, f, "a") {
-			t.Errorf("in the look of %s it is taken for started again", f.At)
+			t.Errorf("in the sample of %s it is taken for started again", f.At)
 		}
 	}
 	ended := make(chan struct{})

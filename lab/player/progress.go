@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Progress is what a player tells while it plays, one JSON line each.
+// Progress is what a player reports while it plays, one JSON line each.
 type Progress struct {
 	// Line is a line for people, or empty.
 	Line string `json:",omitempty"`

@@ -107,7 +107,7 @@ func (p *Player) host(background context.Context, act, host string) error {
 	return nil
 }
 
-// untilStartedAgain returns when another etcd than the one of that look runs on the
+// untilStartedAgain returns when another etcd than the one of that sample runs on the
 // host and answers, and writes down that the host is not down any more.
 func (p *Player) untilStartedAgain(ctx context.Context, before facts.Facts, host string) {
 	for {
@@ -134,7 +134,7 @@ func (p *Player) hold(ctx context.Context, action *scenario.Hold) error {
 	defer cancel()
 	for {
 		f, _, next := p.now()
-		// A look that saw no member at all, as on a busy machine, tells nothing.
+		// A sample that saw no member at all, as on a busy machine, proves nothing.
 		if f.MembersProblem == "" {
 			holds, err := action.That.Holds(f)
 			if err != nil {

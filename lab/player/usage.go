@@ -36,7 +36,7 @@ func (p *Player) recordUsage(ctx context.Context) {
 	}
 }
 
-var errNoUsage = errors.New("the kernel tells no usage of the process")
+var errNoUsage = errors.New("the kernel reports no usage of the process")
 
 // readUsage asks the kernel about a process; 0 is none.
 func readUsage(pid int) (history.Usage, error) {

@@ -18,7 +18,7 @@ type Operator struct {
 	// rounds began.
 	Processes []Process `json:"processes"`
 	Passes    []Pass    `json:"passes"`
-	// Cores tell for each core what was foremost of what it decided, from pass to
+	// Cores show the most important decision of each core, from pass to
 	// pass.
 	Cores []CoreLane `json:"cores"`
 	// Decisions are all that was decided, each with the passes in a row that said the
@@ -106,7 +106,7 @@ type CoreSpan struct {
 // cores are those with a lane, in its order.
 var cores = []string{"membership", "hook", "budget", "guard", "rollout"}
 
-// identity tells one decision from another.
+// identity distinguishes one decision from another.
 type identity struct {
 	history.Decided
 	process int
@@ -200,7 +200,7 @@ func (l *CoreLane) add(span CoreSpan) {
 	l.Spans = append(l.Spans, span)
 }
 
-// weight orders decisions of one core and pass by how much they tell. The first
+// weight orders decisions of one core and pass by importance. The first
 // one of the core is its headline, so that of two equal ones the first stays.
 func weight(d Decision) int {
 	switch {
@@ -255,8 +255,8 @@ func (b *builder) processes(faults []Fault) []Process {
 	}
 	slices.SortStableFunc(all, func(a, b Process) int { return cmp.Compare(a.From, b.From) })
 	for i := range all {
-		// It is looked at once a second; it ran until something ended it, which is
-		// nothing that it was seen after.
+		// It is sampled once a second. It ran until a fault ended it. Faults
+		// before its last sample do not count.
 		end := secondsOf(b.end)
 		if i+1 < len(all) {
 			end = all[i+1].From

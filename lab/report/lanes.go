@@ -11,7 +11,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/facts"
 )
 
-// longestGap is how long the last look may stand for what comes after it.
+// longestGap is how long the last sample may stand for what comes after it.
 const longestGap = 2 * time.Second
 
 // The kinds of a Lane.
@@ -30,7 +30,7 @@ var laneKinds = []string{HostLane, MachineLane, MemberLane, RevisionLane, GuardL
 // States of lanes. A host, Machine, member or guard is gone where its lane has no
 // span.
 const (
-	// Unseen: nobody answered, or nobody looked.
+	// Unseen: nobody answered, or no sample was taken.
 	Unseen = "unseen"
 
 	// Of a host: its Node.
@@ -73,7 +73,7 @@ type Host struct {
 type Lane struct {
 	Kind string `json:"kind"`
 	Name string `json:"name"`
-	// ID tells a member or a Machine from another one of that name.
+	// ID distinguishes a member or a Machine from another one of that name.
 	ID    string `json:"id,omitempty"`
 	Spans []Span `json:"spans"`
 }
@@ -98,7 +98,7 @@ func (s Span) same(other Span) bool {
 // key is what a lane is known by.
 type key struct{ kind, host, name, id string }
 
-// tracker makes spans of looks.
+// tracker makes spans of samples.
 type tracker struct {
 	spans map[key][]Span
 	open  map[key]bool
@@ -109,7 +109,7 @@ type tracker struct {
 
 func newTracker() *tracker { return &tracker{spans: map[key][]Span{}, open: map[key]bool{}} }
 
-// look notes what was seen at a time; what is not in seen is gone. Where the look
+// observe notes what was seen at a time; what is not in seen is gone. Where the sample
 // before is too long ago, nothing is known of the time between.
 func (t *tracker) observe(at time.Duration, seen map[key]Span) {
 	if t.begun && at-t.last > longestGap {
@@ -233,7 +233,7 @@ func rank(kind string) int {
 	return slices.Index(laneKinds, kind)
 }
 
-// hostsByAddress tells which host has an address: the one whose member, Node or
+// hostsByAddress returns which host has an address: the one whose member, Node or
 // Machine was ever seen with it. A lab gives no address twice.
 func (b *builder) hostsByAddress() map[string]string {
 	hostOf := map[string]string{}
@@ -413,7 +413,7 @@ func (b *builder) budget() []BudgetSpan {
 }
 
 // follow adds what was seen at a time to spans: it prolongs the last one if that
-// is the same but for its times. A gap between looks stays empty.
+// is the same but for its times. A gap between samples stays empty.
 func follow[S comparable](spans []S, seen S, at, last time.Duration, begun bool, times func(*S) (from, to *Seconds)) []S {
 	if begun {
 		open := &spans[len(spans)-1]

@@ -102,7 +102,7 @@ type decisionRow struct {
 	Does string
 }
 
-// legend explains a look of the picture; W and H are of the sample.
+// legend explains a style of the picture; Y and H are of the swatch.
 type legend struct {
 	Class, Text string
 	Y, H        px

@@ -176,11 +176,11 @@ func TestEverythingFromARecordingIsEscaped(t *testing.T) {
 				// The picture shortens names.
 				continue
 			}
-			t.Errorf("no <%s> tells the name", where)
+			t.Errorf("no <%s> shows the name", where)
 		}
 	}
 	if !slices.ContainsFunc(all, func(e element) bool { return e.name == "title" && strings.Contains(e.text, "member "+odd+", ") }) {
-		t.Error("no tooltip tells the name of a member")
+		t.Error("no tooltip shows the name of a member")
 	}
 	data, err := json.Marshal(Build(hostile()))
 	if err != nil || strings.Contains(string(data), "<script") {
@@ -204,7 +204,7 @@ func TestEveryPageIsWholeAndNeedsNothingFromElsewhere(t *testing.T) {
 func TestWhatDoesNotHoldIsAtTheTopAndMarkedInThePicture(t *testing.T) {
 	verdict := verdictOf(
 		oracle.Claim{Text: "the first is fine", Result: oracle.Holds, Evidence: "evidence of the fine"},
-		oracle.Claim{Text: "the second was not seen", Rules: "I4", Result: oracle.NotProven, Evidence: "nobody looked from 3.0 s on", At: []time.Duration{3 * second}},
+		oracle.Claim{Text: "the second was not seen", Rules: "I4", Result: oracle.NotProven, Evidence: "nothing was sampled from 3.0 s on", At: []time.Duration{3 * second}},
 		oracle.Claim{Text: "the third is broken", Rules: "I8 R4.4", Result: oracle.Broken, Evidence: "m-1 at 11.0 s", At: []time.Duration{11 * second}},
 	)
 	r := Build(replacement(), verdict)
@@ -239,7 +239,7 @@ func TestWhatDoesNotHoldIsAtTheTopAndMarkedInThePicture(t *testing.T) {
 	}
 }
 
-// rows are the rectangles of a class, with the times that they tell.
+// rows are the rectangles of a class, with the times that they show.
 func drawnAt(s strip, class string) [][2]Seconds {
 	at := func(x px) Seconds {
 		return rounded(math.Round((float64(s.From)+float64(x)/plotWidth*float64(s.To-s.From))*10) / 10)
@@ -343,8 +343,8 @@ func TestFortyMinutesFitIntoAFewMegabytesAndIntoStrips(t *testing.T) {
 		flapping   bool
 		html, json int
 	}{
-		"150 hosts are replaced":            {fortyMinutes, false, 7 * megabyte / 2, 2 * megabyte},
-		"everything changes with each look": {flapping, true, 6 * megabyte, 16 * megabyte},
+		"150 hosts are replaced":              {fortyMinutes, false, 7 * megabyte / 2, 2 * megabyte},
+		"everything changes with each sample": {flapping, true, 6 * megabyte, 16 * megabyte},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := Build(tc.recording(), verdictOf())
@@ -369,7 +369,7 @@ func TestFortyMinutesFitIntoAFewMegabytesAndIntoStrips(t *testing.T) {
 			if rows > 2*mostRowsOfTable+len(r.Steps)+len(r.Verdict.Claims) {
 				t.Errorf("the tables have %d rows", rows)
 			}
-			if tc.flapping && !strings.Contains(page, "Left out here, and told in report.json") {
+			if tc.flapping && !strings.Contains(page, "Left out here, and listed in report.json") {
 				t.Error("it does not say what it leaves out")
 			}
 		})
@@ -388,7 +388,7 @@ func TestAStripShowsOnlyWhoIsThereAndAllThatHappensInIt(t *testing.T) {
 		}
 		return found
 	}
-	// 300 s are 18.75 rounds; in each a host goes and one comes.
+	// 300 s are 18.75 rounds; in each a host is removed and one added.
 	second := names(all[1])
 	if slices.Contains(second, "m-1") || !slices.Contains(second, "m-2") || !slices.Contains(second, "m-30") || slices.Contains(second, "m-80") {
 		t.Errorf("from 5:00 to 10:00 there are %v", second)

@@ -150,7 +150,7 @@ func (s *strip) label(class, text, title string, y px) {
 	s.Labels = append(s.Labels, shape{Kind: "text", Class: class, X: labelWidth - 6, Y: y, Text: keepEnd(text, most), Title: title})
 }
 
-// keepEnd shortens a name: its end tells it from others sooner than its beginning.
+// keepEnd shortens a name: its end distinguishes it better than its beginning.
 func keepEnd(text string, most int) string {
 	if letters := []rune(text); len(letters) > most {
 		return "…" + string(letters[len(letters)-most+1:])
@@ -232,7 +232,7 @@ func (s *strip) flags(all []flag, rows int) {
 		if row < 0 {
 			row = slices.Index(right, slices.Min(right))
 			if right[row]-x > most || right[row]+markW > plotWidth {
-				// There is no room: a tick tells that there is something, the tables what.
+				// There is no room: a tick shows that there is something, the tables what.
 				s.add(shape{Kind: "rect", Class: f.class + " pill", X: min(s.x(f.at), plotWidth-2), Y: s.y + px(rows)*pill - 1, W: 2, H: 4, Title: f.title, Link: f.link})
 				continue
 			}
@@ -403,7 +403,7 @@ func stepLink(number int) string {
 // laneNames are what people call the rows of a host.
 var laneNames = map[string]string{HostLane: "node", MachineLane: "machine", MemberLane: "member", GuardLane: "guard", RevisionLane: "revision"}
 
-// looks says how spans are drawn: class, how high, and how far from the row's
+// spanStyle says how spans are drawn: class, how high, and how far from the row's
 // top.
 type spanStyle struct {
 	class  string

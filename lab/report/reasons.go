@@ -11,12 +11,12 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/parts"
 )
 
-// reason is what people are told about a Reason, with {subject}, {other}, {have}
+// reason is the text for people about a Reason, with {subject}, {other}, {have}
 // and {need} for what differs.
 type reason struct{ meaning, remedy string }
 
 // reasons come from docs/reasons.md, since the operator's record leaves sentences out.
-// Outside of a checkout there are none, and a Reason is told as it is.
+// Outside of a checkout there are none, and a Reason is shown as it is.
 var reasons = sync.OnceValue(func() map[string]reason {
 	repository, err := parts.Repository()
 	if err != nil {
@@ -47,7 +47,7 @@ func parseReasons(document string) map[string]reason {
 }
 
 // sentence says what a finding says, and what unblocks it unless nothing needs to;
-// a Reason without a row is told as it is.
+// a Reason without a row is shown as it is.
 func sentence(f history.Finding) (meaning, remedy string) {
 	entry, known := reasons()[f.Reason]
 	if !known {
@@ -60,6 +60,6 @@ func sentence(f history.Finding) (meaning, remedy string) {
 	return fill.Replace(entry.meaning), fill.Replace(entry.remedy)
 }
 
-// needsNoAction reports whether nothing is needed for the operator to go on, in the
+// needsNoAction reports whether the operator continues without help, in the
 // words of its own document.
 func needsNoAction(word string) bool { return reasons()[word].remedy == "nothing" }

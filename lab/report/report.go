@@ -17,7 +17,7 @@ import (
 // meaning or goes away.
 const Format = 2
 
-// Report is everything that is told about a run.
+// Report is everything that is reported about a run.
 type Report struct {
 	Format   int    `json:"format"`
 	Scenario string `json:"scenario"`
@@ -47,7 +47,7 @@ type Report struct {
 	Voters []VoterSpan  `json:"voters"`
 	Budget []BudgetSpan `json:"budget"`
 	// Evictions are all that the API server wrote down; where it did not, those
-	// granted to the scenario. AllEvictions tells which.
+	// granted to the scenario. AllEvictions lists which.
 	Evictions    []Eviction `json:"evictions"`
 	AllEvictions bool       `json:"allEvictions"`
 	// Restarts are of processes of etcd.
@@ -113,7 +113,7 @@ type Step struct {
 	Number int `json:"number"`
 	Line   int `json:"line,omitempty"`
 	// Kind is "fault" for what harms, "undo" for what ends that, "user" for what
-	// people and other controllers do, "wait" for what only looks.
+	// people and other controllers do, "wait" for what only observes.
 	Kind   string  `json:"kind"`
 	Text   string  `json:"text"`
 	From   Seconds `json:"from"`
@@ -244,7 +244,7 @@ func about(source string) string {
 	return file.About
 }
 
-// stepKinds tells a step by the first word of what it is called, where package faults
+// stepKinds classifies a step by the first word of its name, where package faults
 // does not know it; all others are what people do.
 var stepKinds = map[string]string{
 	"strip": StepFault, "fight": StepFault, "force-delete": StepFault, "uncordon": StepUndo,
@@ -323,7 +323,7 @@ func (b *builder) evictions() []Eviction {
 		if !r.Eviction() || r.At < 0 || r.At > b.end {
 			continue
 		}
-		// The last part of a service account's name tells who it is.
+		// The last part of a service account's name says who it is.
 		e := Eviction{At: secondsOf(r.At), Until: secondsOf(r.At), Times: 1, Namespace: r.Namespace, Pod: r.Name, By: r.User[strings.LastIndexByte(r.User, ':')+1:], Granted: r.Granted()}
 		of := [2]string{r.Namespace, r.Name}
 		if n, known := last[of]; known && all[n].Granted == e.Granted && all[n].By == e.By {

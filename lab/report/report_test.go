@@ -91,7 +91,7 @@ func TestTwoMembersOfOneHostHaveALaneEach(t *testing.T) {
 
 func TestWhatNobodySawIsSaidToBeUnseen(t *testing.T) {
 	for name, change := range map[string]func(*history.Recording){
-		"no looks": func(r *history.Recording) {
+		"no samples": func(r *history.Recording) {
 			r.Facts = slices.DeleteFunc(r.Facts, func(f facts.Facts) bool { return f.At >= 4*second && f.At < 9*second })
 		},
 		"no answers": func(r *history.Recording) {
@@ -352,7 +352,7 @@ func TestARecordingThatWasNotClosedIsReported(t *testing.T) {
 		t.Errorf("it lasts %v", report.Length)
 	}
 	if text := page1(t, report); !strings.Contains(text, "not complete: it was not closed") {
-		t.Error("the page does not tell")
+		t.Error("the page does not show it")
 	}
 	// The barest one there can be.
 	if text := page1(t, Build(history.Recording{}, oracle.Verdict{})); !strings.Contains(text, "not proven") {
@@ -408,7 +408,7 @@ func TestSecondsAreWrittenShort(t *testing.T) {
 func TestAProcessLastsAsLongAsItIsSeenAlthoughItWasStoppedForAWhile(t *testing.T) {
 	for name, test := range map[string]struct {
 		down history.Interval
-		// last is when usage was told last, next the process after it.
+		// last is when usage was last reported, next the process after it.
 		last, next time.Duration
 		want       Seconds
 	}{

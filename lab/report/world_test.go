@@ -176,7 +176,7 @@ func replacement() history.Recording {
 
 // verdictOf is a verdict with these claims, after one that holds.
 func verdictOf(claims ...oracle.Claim) oracle.Verdict {
-	return oracle.Verdict{Scenario: "a-replacement", Claims: append([]oracle.Claim{{Text: "everything was recorded", Result: oracle.Holds, Evidence: "64 looks"}}, claims...), Notes: []string{"a note"}, Assumed: []string{"an assumption"}}
+	return oracle.Verdict{Scenario: "a-replacement", Claims: append([]oracle.Claim{{Text: "everything was recorded", Result: oracle.Holds, Evidence: "64 samples"}}, claims...), Notes: []string{"a note"}, Assumed: []string{"an assumption"}}
 }
 
 func page1(t *testing.T, r Report) string {
@@ -208,7 +208,7 @@ var (
 )
 
 // long is a recording of about that length, in which a host after the other is
-// replaced; flapping makes everything change with every look.
+// replaced; flapping makes everything change with every sample.
 func long(length time.Duration, flapping bool) history.Recording {
 	var whole history.Recording
 	random := rand.New(rand.NewPCG(1, 2))

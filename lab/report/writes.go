@@ -9,15 +9,15 @@ import (
 )
 
 const (
-	// mostBuckets bounds how finely latencies are told.
+	// mostBuckets bounds how finely latencies are reported.
 	mostBuckets = 1200
-	// leastBucket is the shortest time that is told by itself.
+	// leastBucket is the shortest time that is reported by itself.
 	leastBucket = 250 * time.Millisecond
-	// leastGap is the shortest time without a write that is told, and gapWrites how
+	// leastGap is the shortest time without a write that is reported, and gapWrites how
 	// many writes it must have been asked for.
 	leastGap  = 250 * time.Millisecond
 	gapWrites = 10
-	// mostGaps bounds how many are told: the longest ones.
+	// mostGaps bounds how many are reported: the longest ones.
 	mostGaps = 60
 )
 
@@ -38,10 +38,10 @@ type Writes struct {
 	Bucket    Seconds   `json:"bucket"`
 	Latencies []Latency `json:"latencies"`
 	// Longest is the longest time without an acknowledged write; Gaps are those long
-	// enough to be told.
+	// enough to be reported.
 	Longest Gap   `json:"longest"`
 	Gaps    []Gap `json:"gaps"`
-	// GapsOver is how long a gap must be to be told.
+	// GapsOver is how long a gap must be to be reported.
 	GapsOver Seconds `json:"gapsOver"`
 }
 

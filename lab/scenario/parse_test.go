@@ -59,7 +59,7 @@ func TestMistakesAreFoundWithFileAndLine(t *testing.T) {
 		"an expectation that is none":                   {head + "steps:\n- drain: {node: a, expect: maybe}\n", 4, "expect must be done or refused"},
 		"expect with two questions":                     {head + "steps:\n- expect:\n    that: voters == 3\n    event: {reason: X}\n", 4, "give exactly one of condition, event, that"},
 		"a condition of something else":                 {head + "steps:\n- expect: {condition: {on: node, type: Ready}}\n", 4, "on must be etcd or clusteroperator"},
-		"an operator that is told nonsense":             {head + "steps:\n- operator: {do: sing}\n", 4, "pause, resume"},
+		"an operator with an unknown action":            {head + "steps:\n- operator: {do: sing}\n", 4, "pause, resume"},
 		"a drain in the background with an expectation": {head + "steps:\n- drain: {node: a, background: true, expect: refused}\n", 4, "nothing can be expected of a drain in the background"},
 		"two arbiters":                                  {head + "arbiters: 2\nsteps: [{cordon: {node: a}}]\n", 3, "one arbiter among three control planes"},
 		"an arbiter of one control plane":               {head + "control-planes: 1\narbiters: 1\nsteps: [{cordon: {node: a}}]\n", 4, "one arbiter among three control planes"},

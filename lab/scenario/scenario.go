@@ -186,7 +186,7 @@ type (
 		Until  Expression `yaml:"until"`
 		Within Duration   `yaml:"within"`
 	}
-	// Hold fails unless That holds in every look for For.
+	// Hold fails unless That holds in every sample for For.
 	Hold struct {
 		That Expression `yaml:"that"`
 		For  Duration   `yaml:"for"`

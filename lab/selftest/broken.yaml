@@ -26,7 +26,7 @@
   breaks: a deleting Machine keeps the hook while it hosts a member [I8 R4.4]
 - scenario: replace-one
   rule: R9.2
-  about: no condition tells which Machine is being replaced
+  about: no condition reports which Machine is being replaced
   changes:
   - function: pkg/operator/membership.progress
     begin: return nil
@@ -304,7 +304,7 @@
   breaks: "wait until budget.disruptionsAllowed == 0"
 - scenario: api-down-restart
   rule: R10.2
-  about: what watches told last is believed, and a change made, although neither can be confirmed
+  about: what watches reported last is believed, and a change made, although neither can be confirmed
   changes:
   - function: pkg/operator/pass.Operator.Confirm
     begin: return p, nil
@@ -398,7 +398,7 @@
   breaks: no Machine is touched
 - scenario: health-check-deletes-machine
   rule: R6.1
-  about: a Node that is gone does not tell that its host is
+  about: a Node that is gone does not show that its host is
   changes:
   - function: pkg/decide/membership.draft.mustBeDeadLongEnough
     begin: return lasts(m, m.UnhealthyFor, deadAfterRestart, reason.WaitingToConfirmMemberIsDead)

@@ -47,7 +47,7 @@ func (c *Claimed) Release() error {
 	return nil
 }
 
-// marker, in a work folder, tells it from a folder that is somebody else's.
+// marker, in a work folder, distinguishes it from a folder that is somebody else's.
 const marker = ".etcdlab"
 
 // Session is a running lab, seen from outside.
@@ -115,7 +115,7 @@ func prepareWork(keep string) (string, error) {
 	work := keep
 	if work == "" {
 		// Nobody but this lab uses it: the control socket is held. What a killed
-		// lab left there goes.
+		// lab left there is deleted.
 		work = filepath.Join(os.TempDir(), control.Name())
 		if err := clearWork(work); err != nil {
 			return "", err

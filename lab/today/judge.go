@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// signerAge is the age at which that operator replaces a signer. A certificate goes when it has spent four fifths of its life.
+// signerAge is the age at which that operator replaces a signer. A certificate is replaced when it has spent four fifths of its life.
 const signerAge = 4 * 365 * 24 * time.Hour
 
 // stored is a Secret or a ConfigMap.

@@ -429,7 +429,7 @@ type performance struct {
 	ended  chan error
 }
 
-// play runs the player inside the lab and shows what it tells.
+// play runs the player inside the lab and shows its progress.
 func (p *performance) play(ctx context.Context) error {
 	config := filepath.Join(p.config.Folder, "play.json")
 	data, err := json.Marshal(p.config)

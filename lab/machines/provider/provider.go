@@ -14,7 +14,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/control"
 )
 
-// Labels of a Machine that say what its host is for and where it stands.
+// Labels of a Machine that say what its host is for and where it is.
 const (
 	roleLabel = "machine.openshift.io/cluster-api-machine-role"
 	zoneLabel = "machine.openshift.io/zone"

@@ -1,5 +1,5 @@
 name: dead-host
-about: A host with a member dies and its Machine is deleted; the dead member goes first, without waiting for a replacement, and one joins afterwards.
+about: A host with a member dies and its Machine is deleted; the dead member is removed first, without waiting for a replacement, and one joins afterwards.
 control-planes: 3
 victims: [dead, other]
 load: {clients: 6, writes: 240}

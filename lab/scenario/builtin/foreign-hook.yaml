@@ -1,5 +1,5 @@
 name: foreign-hook
-about: Other controllers own hooks and annotations on the very Machine that is deleted, and write to it all the time; nobody's entries are lost, and the Machine goes when they let it go.
+about: Other controllers own hooks and annotations on the very Machine that is deleted, and write to it all the time; nobody's entries are lost, and the Machine is removed when they let it go.
 control-planes: 3
 victims: [old]
 load: {clients: 6, writes: 240}

@@ -1,5 +1,5 @@
 name: install-delayed
-about: A cluster is installed on three computers; the bootstrap host goes when two nodes vote, and comes back as the third node, with the same address.
+about: A cluster is installed on three computers; the bootstrap host is removed when two nodes vote, and comes back as the third node, with the same address.
 control-planes: 3
 bootstrap: true
 delayed: true

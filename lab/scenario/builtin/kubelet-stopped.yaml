@@ -1,5 +1,5 @@
 name: kubelet-stopped
-about: The kubelet of a node has stopped, etcd on it lives, and a new revision can never get there; its Machine is deleted and its member goes all the same when a replacement votes, and the others take the revision then.
+about: The kubelet of a node has stopped, etcd on it lives, and a new revision can never get there; its Machine is deleted and its member is removed all the same when a replacement votes, and the others take the revision then.
 control-planes: 3
 victims: [old]
 load: {clients: 6, writes: 240}

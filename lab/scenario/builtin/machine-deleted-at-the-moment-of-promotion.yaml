@@ -1,5 +1,5 @@
 name: machine-deleted-at-the-moment-of-promotion
-about: The Machine of a learner is deleted in the moment in which it is to be promoted; whether it came to vote or not, its member goes and then the Machine.
+about: The Machine of a learner is deleted in the moment in which it is to be promoted; whether it came to vote or not, its member is removed and then the Machine.
 control-planes: 3
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

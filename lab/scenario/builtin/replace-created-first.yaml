@@ -1,5 +1,5 @@
 name: replace-created-first
-about: The replacement is created first and joins as a fourth voter; then a Machine is deleted, and its member goes at once.
+about: The replacement is created first and joins as a fourth voter; then a Machine is deleted, and its member is removed at once.
 control-planes: 3
 victims: [old]
 load: {clients: 6, writes: 240}

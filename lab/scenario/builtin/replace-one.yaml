@@ -1,5 +1,5 @@
 name: replace-one
-about: A cluster is installed, and one of its control-plane Machines deleted; it stays until its replacement has joined and votes, and goes then.
+about: A cluster is installed, and one of its control-plane Machines deleted; it stays until its replacement has joined and votes, and is removed then.
 control-planes: 3
 bootstrap: true
 victims: [old, other]

@@ -1,5 +1,5 @@
 name: slow-member
-about: One member hangs for half a minute and more; what the others do is seen and told in time, and so is that it hangs.
+about: One member hangs for half a minute and more; what the others do is seen and reported in time, and so is that it hangs.
 control-planes: 3
 victims: [hangs, third]
 load: {clients: 6, writes: 240}
