@@ -13,7 +13,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// attributor tells under which rule a place in the code stands: what it guards cites one, or the comment or statement
+// attributor finds the rule that a place in the code belongs to: what it guards cites one, or the comment or statement
 // nearest to it, or its function, or else whoever calls its function.
 type attributor struct {
 	set   *source.Set
@@ -94,7 +94,7 @@ func walk(root ast.Node, visit func(path []ast.Node)) {
 	})
 }
 
-// rule returns the id of the rule that a place stands under; empty when nothing tells.
+// rule returns the id of the rule that a place belongs to; empty when none is cited.
 func (a *attributor) rule(p place) string { return a.ruleVia(p, nil) }
 
 func (a *attributor) ruleVia(p place, visited []*function) string {
@@ -162,7 +162,7 @@ func (a *attributor) ruleAt(p place, i int) string {
 	return ""
 }
 
-// guarded returns the rule that a body stands under: what it cites, or else what the functions say that it calls.
+// guarded returns the rule that a body belongs to: what it cites, or else what the functions say that it calls.
 func (a *attributor) guarded(f *function, body []ast.Stmt) string {
 	for _, s := range body {
 		if id := first(cites(f.pkg, s)); id != "" {

@@ -166,7 +166,7 @@ func (g *generator) statement(path []ast.Node, parent ast.Node, s ast.Stmt) {
 	})
 }
 
-// inList reports whether a statement stands in a block or a case, and not in the header of an if, for or switch.
+// inList reports whether a statement is in a block or a case, and not in the header of an if, for or switch.
 func inList(parent ast.Node, s ast.Stmt) bool {
 	switch p := parent.(type) {
 	case *ast.BlockStmt:
@@ -307,7 +307,7 @@ func (g *generator) isTagged(path []ast.Node) bool {
 }
 
 // isVerdict reports whether a function returns what it found together with whether that is well: the guard before it
-// is mutated, and a second mutant that says yes with a refusal in hand would tell nothing new.
+// is mutated, and a second mutant that says yes with a refusal in hand would show nothing new.
 func (g *generator) isVerdict(s *ast.ReturnStmt) bool {
 	return len(s.Results) == 2 && g.isFinding(s.Results[0])
 }
@@ -511,7 +511,7 @@ func isPartOfName(parent ast.Node, e ast.Expr) bool {
 }
 
 // chooser names the function that picks between two values of the type of e. A constant without a type of its own has to be
-// told which one it has here.
+// given the type that it has here.
 func (g *generator) chooser(e ast.Expr) string {
 	if name, ok := e.(*ast.Ident); ok && !isUntyped(g.pkg.Info.Uses[name].Type()) {
 		return "chooseMutant"

@@ -278,7 +278,7 @@ func alone(a int) int { return a + 1 }
 
 func TestAMutantUnderNoRuleIsAnError(t *testing.T) {
 	set := check(t, "pkg/x", map[string]string{"pkg/x/x.go": "package x\n\nfunc f(a bool) bool { return a }\n"})
-	if _, err := deriveFrom(set, nil); err == nil || !strings.Contains(err.Error(), "pkg/x/x.go:3: f stands under no rule") {
+	if _, err := deriveFrom(set, nil); err == nil || !strings.Contains(err.Error(), "pkg/x/x.go:3: f belongs to no rule") {
 		t.Errorf("got error %v", err)
 	}
 }

@@ -56,7 +56,7 @@ type judge struct {
 	keys map[string]string
 }
 
-// newJudge weaves all files and prepares the overlay that stands for the tree. Folders of packages are told as absolute paths. scratch is a folder that the caller removes.
+// newJudge weaves all files and prepares the overlay that stands for the tree. Folders of packages are given as absolute paths. scratch is a folder that the caller removes.
 func newJudge(root, scratch string, program *program, tests []testPackage, c *cache) (*judge, error) {
 	overlay := struct{ Replace map[string]string }{map[string]string{}}
 	absolute, err := filepath.Abs(root)

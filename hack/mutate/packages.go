@@ -25,7 +25,7 @@ type testPackage struct {
 	path string
 	// ours are the packages of this module that its test binary is made of, itself included, with their folders.
 	ours map[string]string
-	// usesRapid tells whether random tests are in it, which take flags of their own.
+	// usesRapid says whether random tests are in it, which take flags of their own.
 	usesRapid bool
 }
 

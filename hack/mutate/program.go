@@ -18,7 +18,7 @@ type program struct {
 }
 
 // derive reads the targets of the module at root and returns their mutants. It fails when the woven variant does not compile,
-// or when a mutant stands under no rule.
+// or when a mutant belongs to no rule.
 func derive(root string, targets []target) (*program, error) {
 	patterns := []string{"os", "strconv"} // What the woven variant imports besides.
 	for _, t := range targets {
@@ -56,7 +56,7 @@ func deriveFrom(set *source.Set, files map[string][]string) (*program, error) {
 	name(p.mutants)
 	for _, m := range p.mutants {
 		if m.rule == "" {
-			return nil, fmt.Errorf("%s:%d: %s stands under no rule: cite one in its comment", m.file, m.line, m.function)
+			return nil, fmt.Errorf("%s:%d: %s belongs to no rule: cite one in its comment", m.file, m.line, m.function)
 		}
 	}
 	for _, pkg := range set.Packages {

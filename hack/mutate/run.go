@@ -103,7 +103,7 @@ func (b *binary) run(ctx context.Context, l level, number int, limit time.Durati
 	return got, text, nil
 }
 
-// classify tells from a test's output and error what it says about a mutant; ok is false when it says nothing, as when
+// classify derives from a test's output and error what it says about a mutant; ok is false when it says nothing, as when
 // the binary could not be started.
 func classify(output string, err error, overtime bool) (got result, ok bool) {
 	got = result{outcome: failed, by: failedTest(output)}

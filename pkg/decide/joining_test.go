@@ -42,7 +42,7 @@ func TestAReplacementEndsAlthoughANodeCannotInstall(t *testing.T) {
 	revision := factstest.Facts(func(s *facts.Snapshot) { s.LatestRevision = 2 })
 	old := decide.About(factstest.New(factstest.Voter(d), factstest.Deleting(a), revision, factstest.Runs(2, b, c, d), cannotInstall(a)))
 	if m := &old.Membership; m.Action != membership.RemoveMember || m.Member != a.ID() {
-		t.Errorf("on the node that goes: %s: %s", m.Action, m.Message())
+		t.Errorf("on the node that is being removed: %s: %s", m.Action, m.Message())
 	}
 	// A new node is of no use then, and a person deletes its Machine.
 	fresh := decide.About(factstest.New(factstest.NewNode(d), cannotInstall(d), factstest.Voter(e), factstest.Deleting(a, d)))

@@ -24,7 +24,7 @@ func TestWorkIsReadFromMetrics(t *testing.T) {
 		"one goes on":                       {metrics: started(3) + handled("OK", 2), want: Activity{Reading: true}},
 		"a comparison":                      {metrics: strings.ReplaceAll(started(1), "Snapshot", "HashKV"), want: Activity{Reading: true}},
 		"a defragmentation":                 {metrics: strings.ReplaceAll(started(1), "Snapshot", "Defragment"), want: Activity{Defragmenting: true}},
-		"the metrics do not tell":           {metrics: other, fails: true},
+		"the metrics do not show it":        {metrics: other, fails: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := readActivity(strings.NewReader(test.metrics))

@@ -523,7 +523,7 @@ func TestTheSetOfASnapshotIsTheSetOfTheList(t *testing.T) {
 	}
 }
 
-// An alarm that a later etcd brings may tell of the data.
+// An alarm that a later etcd brings may concern the data.
 func TestAnAlarmOfAKindThatIsNotKnownLeavesTheHealthUnknown(t *testing.T) {
 	const other, corrupt = etcdclient.AlarmOther, etcdclient.AlarmCorrupt
 	for name, test := range map[string]struct {

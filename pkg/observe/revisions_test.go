@@ -72,7 +72,7 @@ func TestAnInstallerPodCountsUntilItHasEnded(t *testing.T) {
 		}), facts.True},
 		"it has done its work, and the former etcd pod still serves": {besides("1"), facts.True},
 		"it has done its work, and its etcd pod runs":                {besides("2"), facts.False},
-		"it has done its work, and the etcd pod tells no revision":   {besides(""), facts.False},
+		"it has done its work, and the etcd pod shows no revision":   {besides(""), facts.False},
 		"it has done its work, and there is no etcd pod":             {phase(corev1.PodSucceeded), facts.False},
 		"it failed":                   {phase(corev1.PodFailed), facts.False},
 		"it is on another node":       {installer(func(p *corev1.Pod) { p.Spec.NodeName = "m" }), facts.False},

@@ -242,7 +242,7 @@ func TestANodeIsGoneOnlyIfThatIsKnown(t *testing.T) {
 		want    facts.Fact
 		listed  bool
 	}{
-		"control-plane nodes alone do not tell":            {objects: Objects{Nodes: Listed[corev1.Node](nil)}},
+		"control-plane nodes alone are not enough":         {objects: Objects{Nodes: Listed[corev1.Node](nil)}},
 		"all nodes were listed without it":                 {Objects{Nodes: Listed[corev1.Node](nil), OtherNodes: Listed[corev1.Node](nil)}, facts.False, true},
 		"a live read by name did not find it":              {Objects{Nodes: Listed[corev1.Node](nil), GoneNodes: []facts.NodeName{"a"}}, facts.False, true},
 		"it is there without a label of the control plane": {Objects{Nodes: Listed[corev1.Node](nil), OtherNodes: Listed([]corev1.Node{node("a", "192.0.2.9")})}, facts.True, true},

@@ -75,7 +75,7 @@ func TestWhyPodsDoNotRun(t *testing.T) {
 			}
 			pod.DeletionTimestamp = &metav1.Time{}
 			if got := observe.Troubles([]corev1.Pod{pod}); got != nil {
-				t.Errorf("of a pod that goes: %v", got)
+				t.Errorf("of a pod that is being deleted: %v", got)
 			}
 		})
 	}

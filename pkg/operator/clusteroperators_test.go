@@ -35,9 +35,9 @@ func TestAnOperatorThatWasOvertakenByAnotherRunsAgainAndSaysNothing(t *testing.T
 	resource := schema.GroupResource{Group: "config.openshift.io", Resource: "clusteroperators"}
 	forbidden := apierrors.NewForbidden(resource, "etcd", errors.New("no"))
 	for name, test := range map[string]struct{ answer, want error }{
-		"it was first":                    {nil, nil},
-		"it was overtaken":                {apierrors.NewConflict(resource, "etcd", errors.New("changed")), factory.SyntheticRequeueError},
-		"any other error is left to tell": {forbidden, forbidden},
+		"it was first":                 {nil, nil},
+		"it was overtaken":             {apierrors.NewConflict(resource, "etcd", errors.New("changed")), factory.SyntheticRequeueError},
+		"any other error is passed on": {forbidden, forbidden},
 	} {
 		t.Run(name, func(t *testing.T) {
 			operators := handedOver{answering{err: test.answer}}.ClusterOperators()

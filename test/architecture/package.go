@@ -26,7 +26,7 @@ type Package struct {
 	// Imports are the import paths in non-test files, TestImports those in test
 	// files of either package name; both in full.
 	Imports, TestImports []string
-	// HasDoc tells whether a file doc.go holds a package comment.
+	// HasDoc says whether a file doc.go holds a package comment.
 	HasDoc bool
 	// Hidden are files that build constraints exclude here, so that nothing
 	// in them has been looked at.
@@ -71,7 +71,7 @@ func load(root string) ([]Package, error) {
 	}
 }
 
-// examine adds what only the source files tell.
+// examine adds what only the source files show.
 func (l listed) examine() (Package, error) {
 	p := Package{
 		Path:        strings.TrimPrefix(strings.TrimPrefix(l.ImportPath, module), "/"),

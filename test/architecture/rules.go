@@ -221,7 +221,7 @@ func production(applies func(string) bool) func(string) bool {
 
 func isForTests(p string) bool { return strings.HasSuffix(path.Base(p), "test") }
 
-// under tells whether p is one of roots or below one.
+// under reports whether p is one of roots or below one.
 func under(p string, roots ...string) bool {
 	return slices.ContainsFunc(roots, func(root string) bool {
 		return p == root || strings.HasPrefix(p, root+"/")

@@ -187,7 +187,7 @@ func threeMembers() family {
 	}
 }
 
-// readers returns the cores that decide a world: thisRollout and thisDesired tell that it is the world's turn among those
+// readers returns the cores that decide a world: thisRollout and thisDesired say that it is the world's turn among those
 // that differ only in the rollout or only in the desired number.
 func readers(thisRollout, thisDesired bool) coreSet {
 	cores := membershipCore

@@ -14,7 +14,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 )
 
-// maxViolations is how many are printed before the run stops: the first few tell what is wrong.
+// maxViolations is how many are printed before the run stops: the first few show what is wrong.
 const maxViolations = 5
 
 // violations collects what the workers find.

@@ -29,12 +29,12 @@ var neverCited = map[string]string{
 	"LeaseNotFresh":         byController,
 	"DecidedAnew":           byController,
 	"RefusedByAPIServer":    byController,
-	// Told of a Machine that the cores have let go.
+	// Reported for a Machine that the cores have let go.
 	"MachineHeldByCordonedNode": byController,
 	"RefusedByEtcd":             byController,
 }
 
-const byController = "it tells what became of carrying a decision out; the tests of the controllers give it"
+const byController = "it reports what became of carrying a decision out; the tests of the controllers give it"
 
 // declared returns the values of all constants of a type in the vocabulary.
 func declared(t *testing.T, typeName string) []string {

@@ -26,7 +26,7 @@ func blocksUpgrade(w *world, t *tally, j int) bool {
 	return guardsJudgeable(&after, t) && (h.guard == guardFinished || votes < 0 && (t.voters < w.desired || old))
 }
 
-// stands tells who lives on host j's node: a voter (its index, else -1), or a started learner that stays.
+// residents returns who lives on host j's node: a voter (its index, else -1), or a started learner that stays.
 func (t *tally) residents(w *world, j int) (votes int, stays bool) {
 	votes = -1
 	for i := 0; i < w.n; i++ {
@@ -117,7 +117,7 @@ func (w *world) budgetClosed() bool {
 	return w.budget.present == yes && w.budget.observed && w.budget.allowed == 0 && w.budget.minimum > w.guardPods()
 }
 
-// mayRemake: a voter's guard that is not as wanted goes alone, and beside no install; one that is Ready only while all
+// mayRemake: a voter's guard that is not as wanted is deleted alone, and beside no install; one that is Ready only while all
 // others are Ready, the other kind also while they merely are there, since two that cannot become Ready must not wait for
 // each other. Where it is not known whether the node is cordoned, drains are held back all the same.
 func mayRemake(w *world, t *tally, j int) bool {
@@ -247,7 +247,7 @@ func (w *world) readyGuards() int {
 }
 
 // guardsWithoutVote counts the guards that are Ready, or may become so since a voter or a learner that stays is there, or
-// are about to be made, and behind which no healthy vote stands.
+// are about to be made, and that have no healthy voter.
 func (t *tally) guardsWithoutVote(w *world) int {
 	count := 0
 	for j := 0; j < w.n; j++ {
@@ -307,7 +307,7 @@ func (c *checker) checkGuards(w *world, t *tally, d *guard.Decision) {
 			c.fail("R7.4", "the guard on %s: the rules say %s, the verdict says %s", p.Node, want.must, p.Action)
 		}
 	}
-	// The first by name goes; if it is the one that nothing is known of, none does.
+	// The first by name is deleted; if nothing is known of that one, none is.
 	if remade > 1 || remade == 0 && mayBeRemade > 0 && !t.remakeWaitsForFact(w) {
 		c.fail("R7.4", "%d guards are made anew at a time", remade)
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// hosts tells whether the Machine of host j hosts any member, and the first one (rules R3, R4.4).
+// hosts reports whether the Machine of host j hosts any member, and the first one (rules R3, R4.4).
 func (t *tally) hosts(w *world, j int) (fact, int) {
 	if w.memberList != yes {
 		return unknown, -1
@@ -122,7 +122,7 @@ func (c *checker) hookInvariants(w *world, t *tally, j int, v *hook.Verdict) {
 	}
 }
 
-// checkIgnoredHooks: rule R4.7, and each nodeRef that is not believed is told of (R3).
+// checkIgnoredHooks: rule R4.7, and each nodeRef that is not believed is reported (R3).
 func (c *checker) checkIgnoredHooks(w *world, t *tally, d *hook.Decision) {
 	want := 0
 	for j := 0; j < w.n; j++ {
@@ -154,7 +154,7 @@ func (c *checker) checkNodeRefIsReported(w *world, j int, d *hook.Decision) {
 			return
 		}
 	}
-	c.fail("R3", "nothing tells that Machine %s names the Node of %s", w.machineName(j), w.label(0))
+	c.fail("R3", "nothing reports that Machine %s names the Node of %s", w.machineName(j), w.label(0))
 }
 
 func (w *world) hostOfMachine(name facts.MachineName) int {

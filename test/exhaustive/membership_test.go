@@ -37,7 +37,7 @@ func allowedChanges(w *world, t *tally) changes {
 	return c
 }
 
-// mayRemove tells whether rule R6 lets the member of host i go, and whether as a dead one.
+// mayRemove reports whether rule R6 lets the member of host i go, and whether as a dead one.
 func mayRemove(w *world, t *tally, i int) (allowed, dead bool) {
 	h := &w.hosts[i]
 	if h.bootstrap {
@@ -80,7 +80,7 @@ func mayRemove(w *world, t *tally, i int) (allowed, dead bool) {
 	return false, false
 }
 
-// mayMend: rule R17.4, a member without data goes, to join anew, if all other voters are healthy and enough.
+// mayMend: rule R17.4, a member without data is removed, to join anew, if all other voters are healthy and enough.
 func mayMend(w *world, t *tally, i int) bool {
 	wait := time.Minute
 	if w.hosts[i].pod == podDamagedData {

@@ -83,7 +83,7 @@ func (h *host) words() string {
 		say(true, "etcd pod %s", [...]string{podReady: "ready", podNotReady: "not ready, etcd ready", podWaiting: "running, not ready", podContainerDown: "down", podAbsent: "absent", podUnknown: "unknown", podReadinessUnknown: "running, readiness unknown", podLostData: "down, data lost", podDamagedData: "down, data damaged"}[h.pod])
 	}
 	say(h.guard != noGuard, "guard %s", [...]string{noGuard: "", guardReady: "ready", guardNotReady: "not ready", guardPending: "pending", guardFinished: "finished", guardOutdated: "outdated, ready", guardOutdatedNotReady: "outdated, not ready", guardDeleting: "deleting"}[h.guard])
-	say(h.revision != noStatus, "revision %s", [...]string{noStatus: "", atLatest: "latest", behind: "older", inFlight: "latest in flight", inFlightToOlder: "an older one in flight", landed: "latest begun", installerLeft: "latest, with an installer pod", rolledBack: "older than told", unreported: "latest, untold", unfit: "older, unfit for another"}[h.revision])
+	say(h.revision != noStatus, "revision %s", [...]string{noStatus: "", atLatest: "latest", behind: "older", inFlight: "latest in flight", inFlightToOlder: "an older one in flight", landed: "latest begun", installerLeft: "latest, with an installer pod", rolledBack: "older than reported", unreported: "latest, unreported", unfit: "older, unfit for another"}[h.revision])
 	say(h.api != noAPIServer, "API server %s", [...]string{noAPIServer: "", apiServerCurrent: "knows all voters", apiServerOfFirstTwo: "knows the first two voters", apiServerOfFirst: "knows the first voter", apiServerUnread: "unread"}[h.api])
 	return strings.Join(s, ", ")
 }

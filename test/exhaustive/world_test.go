@@ -124,7 +124,7 @@ const (
 	landed
 	// installerLeft: runs the latest revision, and has an installer pod that nobody asked for.
 	installerLeft
-	// rolledBack: runs an older revision than its status says; untold: runs the latest one, which its status does not say.
+	// rolledBack: runs an older revision than its status says; unreported: runs the latest one, which its status does not say.
 	rolledBack
 	unreported
 	// unfit: behind, and no install can begin there now.
@@ -177,7 +177,7 @@ type host struct {
 	unreadable bool
 	// bootstrap: the member is the installer's temporary one.
 	bootstrap bool
-	// claimed tells whether any Node or Machine, of any label, has the member's address.
+	// claimed reports whether any Node or Machine, of any label, has the member's address.
 	claimed      fact
 	unclaimedFor time.Duration
 
@@ -245,7 +245,7 @@ type world struct {
 	hosts [maxHosts]host
 	// names[i] is which name host i has: the order of names is not the order of hosts.
 	names [maxHosts]uint8
-	// numbered: the Machines' names end in numbers, so that they tell a failure domain.
+	// numbered: the Machines' names end in numbers, so that they name a failure domain.
 	numbered bool
 	// dualStack: each host has an IPv6 address as well, listed first.
 	dualStack bool
@@ -265,7 +265,7 @@ type world struct {
 	// decision instead, as the operator does.
 	planned         int
 	holdFromRollout bool
-	// agree tells whether the voters hold the same data, sameEtcd whether the latest revision has the etcd that the nodes run.
+	// agree says whether the voters hold the same data, sameEtcd whether the latest revision has the etcd that the nodes run.
 	agree, sameEtcd fact
 	// leader is the host of the leader, -1 for unknown.
 	leader int

@@ -146,7 +146,7 @@ func TestMetricsThatMonitoringNamesAreExposed(t *testing.T) {
 		for _, name := range ourMetric.FindAllString(text(t, "manifests", filepath.Base(file)), -1) {
 			named++
 			if !regexp.MustCompile(`\b` + name + `\b`).MatchString(exposed) {
-				t.Errorf("%s names %s, which nobody tells", filepath.Base(file), name)
+				t.Errorf("%s names %s, which nobody exposes", filepath.Base(file), name)
 			}
 		}
 	}

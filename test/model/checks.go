@@ -90,7 +90,7 @@ func (e *examiner) checkMove(s *state, t *truth, d *decisions, m *step) string {
 	case opInstall, opMakeInstaller:
 		return e.checkInstall(s, t, i)
 	case installLands:
-		// What the operator would stop at its next look is a race that nobody can win.
+		// What the operator would stop at its next pass is a race that nobody can win.
 		if e.permits(d, i) {
 			return e.checkInstall(s, t, i)
 		}
@@ -314,7 +314,7 @@ func (e *examiner) checkEviction(s *state, t *truth, m *step) string {
 }
 
 // isGoal: all machines are current and none is deleting, as many vote as should (those of the machines, up to desired + 1), all are healthy and guarded, nobody is
-// cordoned, every node runs the latest revision, and nothing is left to be done or told.
+// cordoned, every node runs the latest revision, and nothing is left to be done or reported.
 func (e *examiner) isGoal(s *state, t *truth, d *decisions) bool {
 	machines, learners := 0, 0
 	for i := range e.slots {

@@ -14,7 +14,7 @@ type databaseState uint8
 const (
 	dense databaseState = iota
 	fragmented
-	// requested: the operator has asked for a defragmentation, and the member still answers. Only the lock tells others of it.
+	// requested: the operator has asked for a defragmentation, and the member still answers. Only the lock shows it to others.
 	requested
 	// defragmenting: the member answers nothing.
 	defragmenting

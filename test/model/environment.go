@@ -46,7 +46,7 @@ func (w *world) freeSlot(s *state) int {
 }
 
 // machinesAppear: a replacement comes as soon as, or any time after, fewer Machines than desired stay; whether it is
-// created before or after the former one goes is a matter of when this move is taken.
+// created before or after the former one is deleted is a matter of when this move is taken.
 func (w *world) machinesAppear(s *state, out []step) []step {
 	staying := 0
 	for i := range w.slots {
@@ -154,7 +154,7 @@ func (c *slot) installIsDone() {
 	c.current, c.target, c.unreported, c.landed, c.bad = c.target, noRevision, false, false, false
 }
 
-// forgetInstall: without an installer pod, nothing is left of an install of which no node status tells.
+// forgetInstall: without an installer pod, nothing is left of an install that no node status shows.
 func (c *slot) forgetInstall() {
 	if c.unreported && !c.landed {
 		c.target, c.unreported, c.bad = noRevision, false, false
@@ -186,7 +186,7 @@ func (w *world) machineControllerMoves(s *state, t *truth, i int, out []step) []
 	gone := undrained || c.drain == drained || !c.node
 	if gone && c.host != noHost {
 		out = w.step(s, out, hostIsDestroyed, i, func(n *state) {
-			// A host that goes without having been drained goes like one that dies.
+			// A host that is destroyed without a drain counts as one that dies.
 			unasked := c.drain != drained && t.connected&bit(i) != 0
 			n.slots[i].host, n.slots[i].kubeletStopped, n.slots[i].cut, n.slots[i].fresh = noHost, false, notCut, c.fresh || unasked
 		})
@@ -369,7 +369,7 @@ func (c *slot) longestDown() duration {
 	}
 }
 
-// reactedTo: everybody who reacts to the failure of a voter within a probe period has done so: readiness has been told,
+// reactedTo: everybody who reacts to the failure of a voter within a probe period has done so: readiness has been reported,
 // the operator has made the guards and the budget as it wants them, and the disruption controller has computed from that.
 func (w *world) reactedTo(s *state, d *decisions, i int) bool {
 	c := &s.slots[i]

@@ -91,7 +91,7 @@ type exploration struct {
 	taken       [moveKinds]uint64
 	cited       map[citation]uint64
 	violation   *violation
-	// found is the number of states, told the trace of the violation; they remain when the states are forgotten.
+	// found, the number of states, and violationTrace remain when the states are forgotten.
 	found          uint32
 	violationTrace string
 }
@@ -260,7 +260,7 @@ func (x *exploration) checkReachable() {
 	}
 }
 
-// trace tells the shortest way to a violation: one line for each move, then the state in words.
+// trace describes the shortest way to a violation: one line for each move, then the state in words.
 func (x *exploration) trace() string {
 	var path []uint32
 	for id := x.violation.at; id != none; id = x.parents[id] {

@@ -66,7 +66,7 @@ func findEach(t *testing.T, faults []earlierFault) {
 type earlierFault struct {
 	name    string
 	granted faults
-	// lags: the fault needs a world in which what is told lags behind.
+	// lags: the fault needs a world in which reported state lags behind.
 	lags bool
 	// differ changes the world besides.
 	differ []func(*world)
@@ -539,7 +539,7 @@ func withoutGuard(guards []facts.Guard, node string) []facts.Guard {
 
 var brokenDecisions = []earlierFault{
 	{
-		name: "a healthy voter goes before its replacement votes", granted: faults{deletion: 1}, found: "I1: a healthy voter",
+		name: "a healthy voter is removed before its replacement votes", granted: faults{deletion: 1}, found: "I1: a healthy voter",
 		putBack: seeing(func(s *facts.Snapshot) { s.Desired.Replicas-- }),
 	},
 	{
@@ -574,13 +574,13 @@ var brokenDecisions = []earlierFault{
 		}),
 	},
 	{
-		name: "the hook goes while the member is listed", granted: faults{deletion: 1}, found: "I8: a deleting machine loses",
+		name: "the hook is removed while the member is listed", granted: faults{deletion: 1}, found: "I8: a deleting machine loses",
 		putBack: hooking(func(m *facts.Machine) hook.Action {
 			return onlyIf(m.Deleting && m.Hook == facts.HookPresent, hook.RemoveHook)
 		}),
 	},
 	{
-		name: "the hook goes from a machine that stays", granted: faults{deletion: 1}, found: "I8: a machine that stays",
+		name: "the hook is removed from a machine that stays", granted: faults{deletion: 1}, found: "I8: a machine that stays",
 		putBack: hooking(func(m *facts.Machine) hook.Action {
 			return onlyIf(!m.Deleting && m.Hook == facts.HookPresent, hook.RemoveHook)
 		}),
@@ -601,7 +601,7 @@ var brokenDecisions = []earlierFault{
 		}),
 	},
 	{
-		name: "a member goes before bootstrap is complete", granted: faults{deletion: 1, blinding: 1}, found: "I12",
+		name: "a member is removed before bootstrap is complete", granted: faults{deletion: 1, blinding: 1}, found: "I12",
 		differ:  []func(*world){blind(blindToBootstrap)},
 		putBack: seeing(func(s *facts.Snapshot) { s.BootstrapComplete = facts.True }),
 	},
@@ -649,11 +649,11 @@ var brokenDecisions = []earlierFault{
 		putBack: seeing(func(s *facts.Snapshot) { s.APIServers = facts.False }),
 	},
 	{
-		name: "leadership stays with the member that goes", granted: faults{deletion: 1}, found: "R6.7",
+		name: "leadership stays with the member that is removed", granted: faults{deletion: 1}, found: "R6.7",
 		putBack: deciding(func(_ *facts.Snapshot, d *membership.Decision) { d.MoveLeaderTo = 0 }),
 	},
 	{
-		name: "a guard goes while an upgrade is under way", granted: faults{deletion: 1, blinding: 1}, found: "R7.5",
+		name: "a guard is deleted while an upgrade is under way", granted: faults{deletion: 1, blinding: 1}, found: "R7.5",
 		differ: []func(*world){blind(blindToVersion)},
 		putBack: func(c *cores) {
 			c.guard = func(s facts.Snapshot) guard.Decision {

@@ -78,7 +78,7 @@ func (w *world) faultsOfHost(s *state, t *truth, i int, out []step) []step {
 		n.slots[i].host, n.slots[i].fresh = dead, c.fresh || failing
 	})
 	out = w.spend(s, out, kubeletStop, faultKubeletStop, i, c.kubeletWorks(), func(n *state) {
-		// The member lives on, but its guard's readiness goes as unasked as a host would.
+		// The member lives on, but its guard turns unready without warning, as if the host died.
 		n.slots[i].kubeletStopped, n.slots[i].fresh = true, c.fresh || failing
 	})
 	out = w.spend(s, out, memberCrash, faultMemberCrash, i, c.serving() && c.started(), func(n *state) {

@@ -63,7 +63,7 @@ func (w *world) etcdPromotes(s *state, t *truth, i int) bool {
 	return t.hasQuorum && s.slots[i].member == caughtUpLearner
 }
 
-// etcdRemoves: a live quorum; and a voter that is up goes only if the others that are up are a quorum of what remains.
+// etcdRemoves: a live quorum; and a voter that is up is removed only if the others that are up are a quorum of what remains.
 func (w *world) etcdRemoves(s *state, t *truth, i int) bool {
 	if !t.hasQuorum {
 		return false
@@ -121,7 +121,7 @@ func (w *world) changeGuards(s *state, d *guard.Decision, guardsFirst bool, out 
 }
 
 // deleteGuard: a working kubelet ends the pod within its grace period, which settle does; else it stays until the node
-// goes.
+// is removed.
 func (c *slot) deleteGuard() { c.guardDeleting = true }
 
 // changeEndpoints is the endpoints controller.

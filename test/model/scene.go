@@ -191,7 +191,7 @@ func nodeOf(s *state, i int) facts.Node {
 	n.PeerAddress = n.Addresses[0]
 	n.Etcd.Present = facts.Known(c.etcd != noProcess)
 	if c.etcd != noProcess {
-		// Without a working kubelet the containers look as they did when it last told.
+		// Without a working kubelet the containers look as they did when it last reported.
 		n.Etcd.ContainerRunning = facts.Known(c.etcd == running || c.etcd == broken || !c.kubeletWorks())
 		n.Etcd.ContainerReady = facts.Known(c.podReady)
 		n.Etcd.Ready = facts.Known(c.podReady)

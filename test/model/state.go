@@ -5,7 +5,7 @@ import "slices"
 // maxSlots is how many machines a world can have at once.
 const maxSlots = 10
 
-// A state is what is so, and, apart from it, what has been told about it: the API objects lag behind the hosts, and what
+// A state holds what is true and, separately, what was reported about it: the API objects lag behind the hosts, and what
 // controllers have computed lags behind the API objects. Everything is small and comparable, so that a state packs into
 // two words and one per slot.
 type state struct {
@@ -14,7 +14,7 @@ type state struct {
 	left faults
 }
 
-// A slot is a place for one control-plane machine, with all that stands on it or remains of it: Machine, host, Node,
+// A slot is a place for one control-plane machine, with all that runs on it or remains of it: Machine, host, Node,
 // etcd pod, member and guard. A slot whose last trace is gone is used again by a later machine, which then has the same
 // names and address as the former one, as a cloud may hand out.
 type slot struct {
@@ -36,13 +36,13 @@ type slot struct {
 	// database is packed with what is shared, since the word of a slot is full.
 	database databaseState
 
-	// What the API server has been told.
+	// What was reported to the API server.
 	node, ready, podReady               bool
 	upkeep                              upkeepState
 	drain                               drainState
 	guard                               guardState
 	guardReady, guardDeleting, guardOld bool
-	// current is what the node status says. target is the revision that an install brings; it runs once landed. untold: the node
+	// current is what the node status says. target is the revision that an install brings; it runs once landed. unreported: the node
 	// status does not show it, as on nodes without a voter, or no longer.
 	current, target         revision
 	unreported, landed, bad bool

@@ -12,7 +12,7 @@ type truth struct {
 	hasQuorum                  bool
 	// listReadable: the operator gets a linearizable member list.
 	listReadable bool
-	// answered: a quorum of voters answered the operator's probes, so a probe that failed tells something.
+	// answered: a quorum of voters answered the operator's probes, so a probe that failed proves something.
 	answered bool
 }
 
@@ -129,7 +129,7 @@ func (c *slot) machineHasAddress() bool {
 	return c.machine != noMachine && !c.bare && (c.host != noHost || c.linked)
 }
 
-// settle lets everything follow that follows at once: what a working kubelet tells, what a silent node means for its
+// settle lets everything follow that follows at once: what a working kubelet reports, what a silent node means for its
 // pods, and which counters have nothing left to count.
 func (w *world) settle(s *state) {
 	for i := range w.slots {
@@ -144,7 +144,7 @@ func (w *world) settle(s *state) {
 			c.upkeep, c.guard, c.current, c.target, c.unreported, c.installer, c.apiServer = noUpkeep, noGuard, noRevision, noRevision, false, noInstaller, 0
 		}
 		if c.host == noHost || c.host == dead {
-			// What has ended for good leaves no trace but what was last told of it.
+			// What has ended for good leaves no trace but what was last reported of it.
 			c.kubeletStopped, c.cut, c.landed, c.bad = false, notCut, false, false
 			if c.installer == noInstaller {
 				c.forgetInstall()

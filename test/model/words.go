@@ -117,7 +117,7 @@ func slotWords(s *state, i int) string {
 		parts[1] += hookWords[c.hook]
 	}
 	if c.guardReady {
-		parts[4] += " and told ready"
+		parts[4] += " and reported ready"
 	}
 	for _, f := range []struct {
 		holds bool
@@ -132,7 +132,7 @@ func slotWords(s *state, i int) string {
 		{c.address != 0, "address of " + letter(s.addressOf(i))},
 		{c.kubeletStopped, "kubelet stopped"},
 		{!c.node, "no node"},
-		{c.node && !c.ready, "node told NotReady"},
+		{c.node && !c.ready, "node reported NotReady"},
 		{c.upkeep == upkeepEvicts, "cordoned by an upgrade"},
 		{c.upkeep == upkeepDrained, "drained by an upgrade"},
 		{c.drain == drainEvicts, "cordoned by the machine controller"},
@@ -143,7 +143,7 @@ func slotWords(s *state, i int) string {
 		{c.node && c.current == noRevision, "no revision"},
 		{c.target == oldRevision, "install of a superseded revision in flight"},
 		{c.target == latestRevision, "install in flight"},
-		{c.unreported, "which its status does not tell"},
+		{c.unreported, "which its status does not show"},
 		{c.installer == installerRuns, "an installer pod"},
 		{c.installer == installerEnds, "an installer pod that was deleted"},
 		{c.landed, "pod restarted for it"},

@@ -119,7 +119,7 @@ func (w *world) spares() bool {
 	return w.topology != facts.SingleReplica && w.topology != facts.DualReplica && !w.unsafe
 }
 
-// compute is what the disruption controller does: how many evictions the guards that are told ready allow.
+// compute is what the disruption controller does: how many evictions the guards that are reported ready allow.
 func (w *world) compute(s *state) {
 	if !s.budget {
 		s.observed, s.allowed, s.enough = false, 0, false

@@ -244,7 +244,7 @@ func TestWhatCannotBeUsedIsNamedAndNothingIsWritten(t *testing.T) {
 func TestNothingIsLeftOfFilesThatCannotAllBeWritten(t *testing.T) {
 	b := newBench(t)
 	all := output{firstPod: {[]byte("a"), public}, "b/c": {[]byte("c"), public}}
-	// It stands where a folder has to be.
+	// It is where a folder has to be.
 	if err := os.MkdirAll(b.Output, 0o755); err != nil {
 		t.Fatal(err)
 	}

@@ -114,7 +114,7 @@ func judge(t *testing.T, now time.Time, backups []Backup, disk Disk) {
 	t.Helper()
 	given := slices.Clone(backups)
 	gone, tight := Prune(now, backups, "made", disk, gib)
-	world := fmt.Sprintf("%v on %v: %v goes, %v", backups, disk, gone, tight)
+	world := fmt.Sprintf("%v on %v: %v is deleted, %v", backups, disk, gone, tight)
 	if !slices.Equal(given, backups) {
 		t.Fatalf("%s: the list was changed", world)
 	}
@@ -139,7 +139,7 @@ func judge(t *testing.T, now time.Time, backups []Backup, disk Disk) {
 		t.Fatalf("%s: it is said if the newest one alone is too large", world)
 	}
 	if i := slices.IndexFunc(backups, func(b Backup) bool { return b.Proved }); i >= 0 && len(gone) < len(backups)-1 && slices.Contains(gone, backups[i].Name) {
-		t.Fatalf("%s: the one that was restored in a trial goes before others", world)
+		t.Fatalf("%s: the one that was restored in a trial is deleted before others", world)
 	}
 	expired := func(b Backup) bool { return !b.Proved && (b.Time.After(now) || now.Sub(b.Time) > Oldest) }
 	if stay := slices.DeleteFunc(given, func(b Backup) bool { return slices.Contains(gone, b.Name) }); len(gone) == 0 && slices.ContainsFunc(stay, expired) {
@@ -148,7 +148,7 @@ func judge(t *testing.T, now time.Time, backups []Backup, disk Disk) {
 	for i, name := range gone {
 		last := backups[slices.IndexFunc(backups, func(b Backup) bool { return b.Name == name })]
 		if fits(gone[:i]) && !(i == len(gone)-1 && expired(last)) {
-			t.Fatalf("%s: %s goes without need", world, name)
+			t.Fatalf("%s: %s is deleted without need", world, name)
 		}
 	}
 }
@@ -158,7 +158,7 @@ func TestAWrongClockCostsNotMoreThanOneBackupAnHour(t *testing.T) {
 	backups := []Backup{ago(3 * time.Hour), ago(2 * time.Hour), ago(time.Hour), {Name: "made", Time: noon.AddDate(1, 0, 0), Bytes: gib}}
 	disk := Disk{Bytes: 1000 * gib, Free: 1000 * gib}
 	if gone, _ := Prune(noon.AddDate(1, 0, 0), backups, "made", disk, gib); len(gone) != 1 || gone[0] != backups[0].Name {
-		t.Errorf("%v goes", gone)
+		t.Errorf("%v is deleted", gone)
 	}
 }
 
@@ -218,7 +218,7 @@ func TestAHostWithRoomForOneBackupRestoresItInATrial(t *testing.T) {
 			return
 		}
 	}
-	t.Error("it goes without a trial")
+	t.Error("it is deleted without a trial")
 }
 
 func TestAScheduleLeavesRoomForTheHourlyBackup(t *testing.T) {
@@ -271,7 +271,7 @@ func TestWhatAScheduleKeeps(t *testing.T) {
 	}
 	// The clock was wrong when it was made.
 	if gone := Retain(backups, "3h0m0s", 1, 0); len(gone) != 3 || slices.Contains(gone, "3h0m0s") {
-		t.Errorf("%v goes", gone)
+		t.Errorf("%v is deleted", gone)
 	}
 }
 
@@ -336,7 +336,7 @@ func TestANewBackupThatTakesMoreThanItsShareIsNamed(t *testing.T) {
 	} {
 		gone, tight := Prune(noon, []Backup{made}, "made", Disk{Bytes: size, Free: 50 * gib}, gib)
 		if diff := cmp.Diff(want, tight); diff != "" || len(gone) > 0 {
-			t.Errorf("%v goes, and it is said (-want +got):\n%s", gone, diff)
+			t.Errorf("%v is deleted, and it is said (-want +got):\n%s", gone, diff)
 		}
 	}
 }

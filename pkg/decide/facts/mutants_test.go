@@ -27,7 +27,7 @@ func TestANodeIsGoneOrPresentOnlyIfThatIsKnown(t *testing.T) {
 	}
 }
 
-// TestOwnerInRareWorlds is rule R3 for the member of host a, where no other row tells a broken resolution from ours.
+// TestOwnerInRareWorlds is rule R3 for the member of host a, where no other row distinguishes a broken resolution from ours.
 func TestOwnerInRareWorlds(t *testing.T) {
 	nameless := world.Member(a, func(m *facts.Member) {
 		m.Name, m.Started, m.Health, m.AppliedIndex = "", false, facts.HealthUnknown, 0

@@ -12,7 +12,7 @@ import (
 
 const a, b, c, d = world.A, world.B, world.C, world.D
 
-// owner is what rule R3 must tell of a member.
+// owner is what rule R3 must find for a member.
 type owner struct {
 	state   facts.OwnerState
 	machine facts.MachineName

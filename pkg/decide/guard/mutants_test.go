@@ -11,7 +11,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// mutantCases are rows that tell a broken decision from ours where no other row does.
+// mutantCases are rows that distinguish a broken decision from ours where no other row does.
 var mutantCases = []testCase{
 	{
 		name:  "R7.2 a two-node cluster whose etcd is outside asks for no guard when no node is there",

@@ -21,7 +21,7 @@ const first world.Host = "A"
 // asExpected: nothing is done and nobody waits.
 var asExpected = statement(wait, "", reason.MembershipAsExpected)
 
-// mutantCases are rows that tell a broken decision from ours where no other row does.
+// mutantCases are rows that distinguish a broken decision from ours where no other row does.
 var mutantCases = []testCase{
 	// Adding.
 	{

@@ -627,7 +627,7 @@ var bootstrapCases = []testCase{
 }
 
 // survivorCases are the voters that do not count as survivors in rule R8.2. In each of them c is not one, so a and b wait,
-// and c, beside which a and b survive, goes.
+// and c, beside which a and b survive, is next.
 var survivorCases = []testCase{
 	{
 		name:    "R8.2 no survivor is a voter on a NotReady node",

@@ -26,7 +26,7 @@ type Comparisons struct {
 	compared      []facts.MemberID
 	at            time.Time
 	deviation     string
-	// failure says why the last comparison told nothing. The next one may begin at retryAt.
+	// failure says why the last comparison had no result. The next one may begin at retryAt.
 	failure reason.Finding
 	retryAt time.Time
 	// routine: nothing waits for the comparison that runs. The next such one may begin at routineAt.
@@ -113,7 +113,7 @@ func (c Comparisons) stillCounts(s *facts.Snapshot, now time.Time) bool {
 		!slices.ContainsFunc(VotersToCompare(s), func(m facts.Member) bool { return !slices.Contains(c.compared, m.ID) })
 }
 
-// runningIn changes whenever a member comes, goes or gets another revision, or another one is to be installed.
+// runningIn changes whenever a member is added, is removed or gets another revision, or another one is to be installed.
 func runningIn(s *facts.Snapshot) string {
 	revisions := []string{}
 	for i := range s.Nodes {

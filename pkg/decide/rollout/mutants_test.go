@@ -9,7 +9,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// mutantCases are rows that tell a broken decision from ours where no other row does.
+// mutantCases are rows that distinguish a broken decision from ours where no other row does.
 var mutantCases = []testCase{
 	{
 		name: "R8.2 a voter that is known to have no node hides no node without a voter",

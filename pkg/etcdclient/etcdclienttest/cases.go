@@ -22,7 +22,7 @@ type contractCase struct {
 }
 
 var cases = []contractCase{
-	{name: "each voter of a healthy cluster serves and tells its status", run: healthyCluster},
+	{name: "each voter of a healthy cluster serves and reports its status", run: healthyCluster},
 	{name: "five voters lose two and remove one of the dead", spec: Spec{Voters: 5}, run: fiveVoters},
 	{name: "a hanging voter costs the others nothing and is no witness", run: hangingVoter},
 	{name: "a killed voter is silent and is served again after its restart", run: killedVoter},
@@ -45,7 +45,7 @@ var cases = []contractCase{
 	{name: "a member out of space has that alarm and no other has", run: noSpace},
 	{name: "a corrupt member has that alarm and no other has", run: corrupt},
 	{name: "a corruption that names no member is everybody's", run: corruptSomewhere},
-	{name: "what belongs to a member goes with it", run: goneMember},
+	{name: "what belongs to a member is removed with it", run: goneMember},
 	{name: "a killed voter is missed at no call", run: func(s *suite) { s.missed((*suite).killed, false) }},
 	{name: "a hanging voter is missed at no call", run: func(s *suite) { s.missed((*suite).paused, false) }},
 	{name: "a voter cut off from its peers is missed at no call", run: func(s *suite) { s.missed((*suite).cut, false) }},

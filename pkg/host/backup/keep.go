@@ -91,7 +91,7 @@ func (c Config) backUpIfDue(ctx context.Context, from source, folder string) err
 		return err
 	}
 	if finding := decide.Decide(s); finding.Reason != reason.BackupDue {
-		// What the last backup has said stays. What a wait has said goes when that is over.
+		// What the last backup has said stays. What a wait has said is cleared when that is over.
 		if finding.Reason == reason.BackupsCurrent && (last.Reason == reason.BackupsCurrent || last.Reason == reason.BackupExceedsShare) {
 			return nil
 		}

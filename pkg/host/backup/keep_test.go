@@ -86,7 +86,7 @@ func TestAHostMakesABackupAnHourAndReportsTheNewest(t *testing.T) {
 	h.from.copy = whole
 	backUpIfDue(3)
 
-	// An old one goes for each new one.
+	// An old one is deleted for each new one.
 	h.now = h.now.Add(15 * 24 * time.Hour)
 	backUpIfDue(3)
 	h.now = h.now.Add(time.Hour)

@@ -203,7 +203,7 @@ func TestAHostThatIsSwitchedOffBetweenTwoStepsKeepsItsBackups(t *testing.T) {
 					t.Fatalf("after %d steps %s is gone", steps, name)
 				}
 			}
-			// Whatever counts is whole; the rest goes.
+			// Whatever counts is whole; the rest is deleted.
 			if err := clean(h.folder); err != nil {
 				t.Fatal(err)
 			}

@@ -86,7 +86,7 @@ func TestAHostKnowsThePresentMembers(t *testing.T) {
 		if now, err := os.Stat(filepath.Join(s.host.HostFolder, start.ClusterFile)); !os.SameFile(there, now) {
 			s.Errorf("the file was written again: %v", err)
 		}
-		// A member that cannot tell changes nothing.
+		// A member that does not know changes nothing.
 		list, err := s.cluster.Client(s).MemberList(s.Context(), s.cluster.Endpoints())
 		if err != nil {
 			s.Fatal(err)

@@ -58,7 +58,7 @@ func TestRestoredDataAppearWholeOrNotAtAll(t *testing.T) {
 			data, missing := os.ReadFile(filepath.Join(ready, "member", "data"))
 			if err != nil && missing != nil && !earlier || string(data) == "of an earlier restore" {
 				if files.Exists(filepath.Join(directory, start.RevisionFile)) {
-					t.Errorf("killed at step %d: nothing was restored, and the host tells others of a restored cluster", step)
+					t.Errorf("killed at step %d: nothing was restored, and the host reports a restored cluster", step)
 				}
 				continue
 			}

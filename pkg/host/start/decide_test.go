@@ -36,7 +36,7 @@ var (
 		"this host was added":     listOf(etcdclient.Member{ID: us, PeerURLs: []string{here}}),
 		"this host has started":   listOf(etcdclient.Member{ID: us, Name: "b", PeerURLs: []string{here}, ClientURLs: []string{"https://192.0.2.2:2379"}}),
 	}
-	others     = map[string][2]string{"all tell": {}, "one is silent": {"192.0.2.1", ""}, "one has later data": {"192.0.2.3", "192.0.2.1"}}
+	others     = map[string][2]string{"all answer": {}, "one is silent": {"192.0.2.1", ""}, "one has later data": {"192.0.2.3", "192.0.2.1"}}
 	remembered = map[string]uint64{"nothing": 0, "the cluster that answers": ours, "another cluster": theirs}
 )
 
@@ -61,7 +61,7 @@ var table = []row{
 		}, Wait},
 	{"three hosts that are switched on together come up alone (P11)",
 		func(w world) bool {
-			return w.list == "nobody answers" && strings.HasPrefix(w.data, "of ") && w.others == "all tell"
+			return w.list == "nobody answers" && strings.HasPrefix(w.data, "of ") && w.others == "all answer"
 		}, StartOnData},
 	{"hosts that were lost do not go on without the one that was restored (R17.1)",
 		func(w world) bool { return w.list == "nobody answers" && strings.HasPrefix(w.data, "of ") }, Wait},

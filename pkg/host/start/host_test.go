@@ -131,7 +131,7 @@ func TestAMemberHasTheFirstAddressOfItsFamily(t *testing.T) {
 		"the first of those wanted":               {"IPv6", "2001:db8::1", []string{"192.0.2.1", "2001:db8::1", "2001:db8::2"}},
 		"the other family":                        {"IPv4", "192.0.2.1", []string{"2001:db8::1", "192.0.2.1"}},
 		"none, and then the one of the last time": {"IPv6", "", []string{"192.0.2.1"}},
-		"nobody told":                             {"", "", nil},
+		"nobody reported":                         {"", "", nil},
 	} {
 		if got := (Config{Addresses: test.addresses, Family: test.family}).address(); got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)

@@ -32,10 +32,10 @@ func TestAHostThatWasAwayWaitsAWhileForOthersThatAreSilent(t *testing.T) {
 		away, passes time.Duration
 		starts       bool
 	}{
-		"etcd restarts":                           {time.Minute, 0, true},
-		"the host comes back":                     {time.Hour, 0, false},
-		"the clock went back by a day":            {-24 * time.Hour, 0, false},
-		"nobody has told for more than 5 minutes": {time.Hour, doubt, true},
+		"etcd restarts":                               {time.Minute, 0, true},
+		"the host comes back":                         {time.Hour, 0, false},
+		"the clock went back by a day":                {-24 * time.Hour, 0, false},
+		"nobody has reported for more than 5 minutes": {time.Hour, doubt, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())

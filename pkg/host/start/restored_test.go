@@ -66,7 +66,7 @@ func TestRestoredDataAreTakenAlsoIfItLosesPowerAgainAndAgain(t *testing.T) {
 			t.Errorf("ended at step %d: the host would ask others (-want +got):\n%s", steps, diff)
 		}
 		if reported, err := os.ReadFile(filepath.Join(directory, RevisionFile)); err != nil || string(reported) != "new" {
-			t.Errorf("ended at step %d: the host tells others %q, %v", steps, reported, err)
+			t.Errorf("ended at step %d: the host reports %q, %v", steps, reported, err)
 		}
 		if files.Exists(fresh) {
 			t.Errorf("ended at step %d: %s is left behind", steps, fresh)

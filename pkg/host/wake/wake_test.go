@@ -102,7 +102,7 @@ func connect(from *host, certificate, trusts string, to *host, presents string) 
 	return errors.Join(err, <-answered)
 }
 
-// refusals tell what keeps members from each other, and API servers from members.
+// refusals say what keeps members from each other, and API servers from members.
 func refusals(hosts ...*host) error {
 	var all error
 	for _, from := range hosts {

@@ -39,7 +39,7 @@ func TestTenIdleMinutesCostLittle(t *testing.T) {
 		}
 		w.calls.Store(0)
 		gets := w.total()
-		// Kubelets and controllers go on telling what is no news.
+		// Kubelets and controllers keep reporting the same state.
 		for minute := range 10 {
 			for i := range 3 {
 				name := fmt.Sprintf("master-%d", i)

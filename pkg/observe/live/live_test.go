@@ -68,7 +68,7 @@ func TestAnObserverThatHasNotStartedKnowsNothing(t *testing.T) {
 			}
 		}
 		if got := w.calls.Load(); got != 0 {
-			t.Errorf("etcd was asked %d times at addresses that nobody told", got)
+			t.Errorf("etcd was asked %d times at addresses that nobody gave", got)
 		}
 	})
 }
@@ -321,7 +321,7 @@ func TestAMemberIsAnOrphanOnlyWhenNobodyAtAllHasItsAddress(t *testing.T) {
 		"nobody has it":                 {change: func(*world) {}, want: facts.False},
 		"the Nodes cannot be listed":    {change: func(w *world) { w.fail("page nodes", 500) }, want: facts.Unknown, fault: "list all Nodes"},
 		"the Machines cannot be listed": {change: func(w *world) { w.fail("page machines", 403) }, want: facts.Unknown, fault: "list all Machines"},
-		"there is no Machine API, so Nodes alone tell": {change: func(w *world) {
+		"there is no Machine API, so Nodes alone decide": {change: func(w *world) {
 			w.put(clusterVersion())
 			w.serve("machines", false)
 		}, want: facts.False},

@@ -18,7 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
-// alike compares what objects tell: the order of lists is nobody's, and etcd's members go on meanwhile.
+// alike compares the facts from objects. It ignores the order of lists, and that etcd's members advance.
 var alike = cmp.Options{
 	cmp.Comparer(func(a, b netip.Addr) bool { return a == b }),
 	cmpopts.IgnoreFields(facts.Snapshot{}, "ObservedAt"),
@@ -29,7 +29,7 @@ var alike = cmp.Options{
 }
 
 // A watch can be open and say nothing: its cache then holds what was, without any error, for as long as that lasts. What
-// is read anew is what the caches tell once they do.
+// is read anew is what the caches hold once they catch up.
 func TestWhatIsReadAnewIsTheClusterAndNotWhatCachesRemember(t *testing.T) {
 	for name, change := range map[string]func(*world){
 		"nothing has changed": func(*world) {},
@@ -73,7 +73,7 @@ func TestWhatIsReadAnewIsTheClusterAndNotWhatCachesRemember(t *testing.T) {
 				w.pass(time.Minute)
 				want := w.observe().Snapshot
 				if diff := cmp.Diff(want, got.Snapshot, alike); diff != "" {
-					t.Errorf("what caches tell in the end (-) is not what was read (+):\n%s", diff)
+					t.Errorf("what caches hold in the end (-) is not what was read (+):\n%s", diff)
 				}
 				if unseen := cmp.Equal(want, stale.Snapshot, alike); unseen != (name == "nothing has changed") {
 					t.Errorf("the caches saw the change: %v; this test proves nothing then", unseen)

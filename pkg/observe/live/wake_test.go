@@ -180,7 +180,7 @@ func TestWhatComesAndGoesWakes(t *testing.T) {
 	})
 }
 
-// A cache that knows no object tells that by no event.
+// A cache without objects sends no event.
 func TestACacheThatBeginsToKnowWakes(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.remove(budget())

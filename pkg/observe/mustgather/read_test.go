@@ -52,7 +52,7 @@ func names(g *mustgather.Gathered, file string) bool {
 	return slices.ContainsFunc(g.Warnings, func(w mustgather.Warning) bool { return strings.Contains(w.Message, file) })
 }
 
-// What each part tells, for a gathering in which all is known.
+// What each part shows, for a gathering in which all is known.
 var known = map[string]func(*mustgather.Gathered) facts.Fact{
 	"cluster-scoped-resources/core/nodes":                            func(g *mustgather.Gathered) facts.Fact { return g.Objects.Nodes.Complete },
 	"cluster-scoped-resources/config.openshift.io/clusterversions":   func(g *mustgather.Gathered) facts.Fact { return g.Objects.ClusterVersion.Exists },

@@ -22,7 +22,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather/mustgathertest"
 )
 
-// worlds are states of which a must-gather tells everything but durations.
+// worlds are states of which a must-gather shows everything but durations.
 func worlds() map[string]facts.Snapshot {
 	const a, b, d = factstest.A, factstest.B, factstest.D
 	return map[string]facts.Snapshot{
@@ -102,7 +102,7 @@ func expectSnapshot(t *testing.T, want facts.Snapshot, path string) {
 	}
 }
 
-// comparable sorts, and takes out what no must-gather can tell: durations, whether voters agree, and of a member that did not answer, its status
+// comparable sorts, and takes out what no must-gather can show: durations, whether voters agree, and of a member that did not answer, its status
 // and whether it would have said that it cannot serve.
 func comparable(s facts.Snapshot) facts.Snapshot {
 	s.Members = slices.Clone(s.Members)

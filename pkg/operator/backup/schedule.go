@@ -100,7 +100,7 @@ func failure(b *configv1alpha1.Backup, made []operatorv1alpha1.EtcdBackup) []pas
 	return nil
 }
 
-// timeOf returns up to when an EtcdBackup stands for its schedule. An API server whose clock is behind dates it before the time that it
+// timeOf returns up to when an EtcdBackup covers its schedule. An API server whose clock is behind dates it before the time that it
 // was made for. The schedule would then ask for that time again and again, and never for a later one.
 func timeOf(b *configv1alpha1.Backup, made *operatorv1alpha1.EtcdBackup) time.Time {
 	if at, err := time.Parse(nameLayout, strings.TrimPrefix(made.Name, b.Name)); err == nil && at.After(made.CreationTimestamp.Time) {

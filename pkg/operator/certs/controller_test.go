@@ -132,7 +132,7 @@ func TestWhatChangesWhat(t *testing.T) {
 				"update openshift-etcd/etcd-serving-metrics-node-b", "update openshift-etcd/etcd-serving-node-b",
 			},
 		},
-		"R13.1 a node goes": {
+		"R13.1 a node is removed": {
 			edits: []world.Edit{world.NodeGone(world.C)},
 			want: []string{
 				"update openshift-etcd/etcd-all-certs", "update openshift-etcd/etcd-peer-node-c",
@@ -369,7 +369,7 @@ func TestABundleSurvivesSomebodyWhoIsAlwaysFaster(t *testing.T) {
 
 func TestCertificatesOfANodeGoThreeDaysAfterIt(t *testing.T) {
 	b := newBench(t, running(t)...)
-	// The name of another node ends like that of the one that goes.
+	// The name of another node ends like that of the one that is removed.
 	present := []world.Edit{world.NewNode(world.D), world.Facts(func(s *facts.Snapshot) { s.Nodes[3].Name = "x-node-c" })}
 	gone := append(slices.Clone(present), world.NodeGone(world.C))
 	at := func(hours int, edits []world.Edit) []string {

@@ -203,7 +203,7 @@ func (b *bench) follow() {
 	}
 }
 
-// cutOff tells whom an API server does not reach, or why; empty if it works.
+// cutOff says whom an API server does not reach, or why; empty if it works.
 func (b *bench) cutOff(s *begun) string {
 	b.Helper()
 	for other, h := range b.others {

@@ -74,7 +74,7 @@ func TestANewSignerIsInUseInTheEnd(t *testing.T) {
 	}
 }
 
-// Nobody but the Deployment tells whom its pods trust.
+// Only the Deployment shows whom its pods trust.
 func TestMembersKeepTheirCertificatesUntilEachAPIServerOfADeploymentTrustsTheNewSigner(t *testing.T) {
 	b := newBench(t, running(t)...)
 	b.deploy()

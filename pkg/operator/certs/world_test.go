@@ -241,7 +241,7 @@ func (b *bench) restart() {
 	b.sync = func() error { return sync(b.Context(), factory.NewSyncContext(Name, o.Recorder)) }
 }
 
-// probe lets the controller look at a cluster, whose kubelets told the time a minute ago, and returns what it wrote.
+// probe lets the controller look at a cluster, whose kubelets reported the time a minute ago, and returns what it wrote.
 func (b *bench) probe(edits ...world.Edit) []string {
 	b.Helper()
 	return b.probeWithHeartbeat(b.clock.Now().Add(-time.Minute), edits...)

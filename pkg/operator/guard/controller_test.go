@@ -158,7 +158,7 @@ func TestActing(t *testing.T) {
 				"delete etcd-guard-node-a", "delete etcd-guard-node-b", "delete etcd-guard-node-c", "delete etcd-guard-pdb",
 			},
 		},
-		"G3 nothing goes and nothing is lowered during an upgrade": {
+		"G3 nothing is deleted and nothing is lowered during an upgrade": {
 			seen: append(gone(), keeping(4), world.Facts(func(s *facts.Snapshot) { s.VersionCurrent = facts.False })),
 		},
 		"R9.5 nothing is written while the operator is unmanaged": {
@@ -376,7 +376,7 @@ func TestWhatWasDoneIsReportedAndAnotherPassIsAskedFor(t *testing.T) {
 	}
 }
 
-// Somebody's pod that counts as a guard on the same node goes with it: it would be one Ready pod too many for the budget.
+// Somebody's pod that counts as a guard on the same node is deleted with it: it would be one Ready pod too many for the budget.
 func TestAllPodsThatCountAsTheGuardOfANodeGo(t *testing.T) {
 	x := newBench(t, gone()...)
 	second := &corev1.Pod{

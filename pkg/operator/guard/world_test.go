@@ -95,7 +95,7 @@ func newBenchIn(t *testing.T, state operatorv1.ManagementState, edits ...world.E
 	return x
 }
 
-// reread is a pass with guards, budget, Machines, and the Nodes on which a guard comes or goes, as they are by now.
+// reread is a pass with guards, budget, Machines, and the Nodes on which a guard is made or deleted, as they are by now.
 func (x *bench) reread(p *pass.Pass) *pass.Pass {
 	x.t.Helper()
 	pods, err := x.kube.CoreV1().Pods(namespace).List(x.t.Context(), metav1.ListOptions{})

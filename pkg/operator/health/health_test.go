@@ -131,7 +131,7 @@ func TestQueuesOfControllersAreTimed(t *testing.T) {
 		}
 		select {
 		case <-ctx.Done():
-			t.Fatalf("%s tells nothing of a queue in use: %s", longestRunning, strings.Join(names(families), " "))
+			t.Fatalf("%s shows no queue in use: %s", longestRunning, strings.Join(names(families), " "))
 		case <-ticker.C:
 		}
 	}

@@ -80,7 +80,7 @@ func TestActing(t *testing.T) {
 			want:     []string{"patch machine-a", "patch machine-b"},
 			degraded: "a policy",
 		},
-		"a hook goes when no member is left on a deleting Machine": {
+		"a hook is removed when no member is left on a deleting Machine": {
 			seen: replacedA(), live: replacedA(), want: []string{"patch machine-a"},
 		},
 		"R9.5 nothing is written while the operator is unmanaged": {
@@ -259,7 +259,7 @@ func TestConditions(t *testing.T) {
 		degraded    string
 		progressing string
 	}{
-		"nothing to tell": {},
+		"nothing to report": {},
 		"R4.7 a voter on a Machine that is excluded from draining is Degraded at once": {
 			edits:    []world.Edit{world.Machine(b, func(m *facts.Machine) { m.ExcludedFromDrain = true })},
 			degraded: "voter node-b lives on Machine machine-b, which is excluded from draining",

@@ -50,7 +50,7 @@ func (h *host) note(entry string) {
 	}
 }
 
-// look notes the status as people see it.
+// noteStatus notes the status as people see it.
 func (h *host) noteStatus(s *operatorv1.StaticPodOperatorStatus) {
 	var b strings.Builder
 	for _, n := range s.NodeStatuses {

@@ -91,7 +91,7 @@ func TestPlan(t *testing.T) {
 			status: status("a", 1, 2), pods: []corev1.Pod{static("a", "2", corev1.ConditionFalse), installs("installer-2-a", "a", corev1.PodSucceeded, time.Second)},
 			answer: rollout.MayGoOn, want: status("a", 1, 2),
 		},
-		"the target goes once the pod is Ready": {
+		"the target is cleared once the pod is Ready": {
 			status: status("a", 1, 2), pods: []corev1.Pod{static("a", "2", corev1.ConditionTrue), installs("installer-2-a", "a", corev1.PodSucceeded, time.Second)},
 			want: status("a", 2, 0),
 		},
@@ -169,7 +169,7 @@ func TestPlan(t *testing.T) {
 				LastFailedTime: &metav1.Time{Time: now}, LastFailedRevisionErrors: []string{"installer waits: no such image"},
 			},
 		},
-		"P19 while the kubelet tells of the former pod, nothing is written again": {
+		"P19 while the kubelet reports the former pod, nothing is written again": {
 			status: status("a", 1, 2), pods: []corev1.Pod{static("a", "1", corev1.ConditionTrue), installs("installer-2-a", "a", corev1.PodSucceeded, time.Hour)},
 			answer: rollout.MayGoOn, want: status("a", 1, 2),
 		},

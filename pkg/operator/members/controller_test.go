@@ -398,15 +398,15 @@ func TestADatabaseThatGrowsALittleIsNotWrittenAgain(t *testing.T) {
 		first, then float64
 		written     string
 	}{
-		"as before":                          {100, 100, "100"},
-		"16 MiB more":                        {100, 116, "100"},
-		"more than 16 MiB and a tenth more":  {100, 116.1, "117"},
-		"16 MiB less":                        {100, 84, "100"},
-		"more than 16 MiB and a tenth less":  {100, 83, "83"},
-		"a tenth of a large one":             {1000, 1100, "1000"},
-		"more than a tenth of a large one":   {1000, 1101, "1101"},
-		"a small one that doubles":           {2, 4, "2"},
-		"the member does not tell this time": {1000, 0, "1000"},
+		"as before":                               {100, 100, "100"},
+		"16 MiB more":                             {100, 116, "100"},
+		"more than 16 MiB and a tenth more":       {100, 116.1, "117"},
+		"16 MiB less":                             {100, 84, "100"},
+		"more than 16 MiB and a tenth less":       {100, 83, "83"},
+		"a tenth of a large one":                  {1000, 1100, "1000"},
+		"more than a tenth of a large one":        {1000, 1101, "1101"},
+		"a small one that doubles":                {2, 4, "2"},
+		"the member does not report it this time": {1000, 0, "1000"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHarness(t, operatorv1.Managed)
@@ -490,7 +490,7 @@ func TestNothingIsWrittenWhileUnmanaged(t *testing.T) {
 			}
 		})
 	}
-	t.Run("as only a live read tells", func(t *testing.T) {
+	t.Run("as only a live read shows", func(t *testing.T) {
 		h := newHarness(t, operatorv1.Managed)
 		h.operator.SetLive(operatorv1.Unmanaged)
 		h.mustSee()

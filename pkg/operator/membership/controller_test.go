@@ -338,7 +338,7 @@ func TestAMemberThatExistsIsReportedAndNoError(t *testing.T) {
 		h.wantSent("add at 1")
 		h.wantEvents(eventAlreadyAdded)
 		h.wantCondition("Degraded", no, asExpected)
-		// Pass by pass the same, it is told once.
+		// The same finding is reported only once.
 		for range 3 {
 			<-time.After(15 * time.Second)
 			h.sync(h.observe(add("https://192.0.2.2:2380")))

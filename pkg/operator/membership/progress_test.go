@@ -279,7 +279,7 @@ func TestWhatKeepsAReplacementFromVotingIsReportedAndNotThatThereIsNone(t *testi
 				h.see(test.edits...)
 				h.see(test.edits...)
 				if degraded := h.condition("Degraded"); strings.HasPrefix(test.first, missing) && strings.Contains(degraded.Message, "(to unblock: create a replacement") {
-					t.Errorf("Degraded tells to make what is there: %q", degraded.Message)
+					t.Errorf("Degraded asks for what exists: %q", degraded.Message)
 				}
 			})
 		})

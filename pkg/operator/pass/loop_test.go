@@ -71,7 +71,7 @@ func (o *observer) see(s facts.Snapshot) {
 	o.sees = s
 }
 
-// since returns when looks were taken, and forgets them.
+// since returns the times of observations, and forgets them.
 func (o *observer) since(t time.Time) []time.Duration {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -105,7 +105,7 @@ func TestChangesWithinAMomentBecomeOneRevision(t *testing.T) {
 	for _, content := range []string{"first", "second", "third"} {
 		h.write("etcd-pod", content)
 		if latest, r := h.pass(settle - time.Second); latest != 0 || r.Next.IsZero() {
-			t.Fatalf("revision %d while the sources change; next look %s", latest, r.Next)
+			t.Fatalf("revision %d while the sources change; next pass %s", latest, r.Next)
 		}
 	}
 	if latest, _ := h.pass(settle); latest != 1 {

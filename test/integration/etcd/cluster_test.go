@@ -73,7 +73,7 @@ func (h *host) url(port int) string {
 	return "https://" + net.JoinHostPort(h.address.String(), strconv.Itoa(port))
 }
 
-// healthURL is where the member tells its health without TLS, and where its start answers before.
+// healthURL is where the member reports its health without TLS, and where its start answers before.
 func (h *host) healthURL() string {
 	return "http://" + netip.AddrPortFrom(h.address, probesPort).String()
 }

@@ -36,7 +36,7 @@ func TestMembersExposeWhatMonitoringNames(t *testing.T) {
 	c := start(t, etcdclienttest.Spec{Voters: 2})
 	c.Write(t, 1)
 	// Members measure the way to each other for the first time after 5 s.
-	c.eventually(t, "all metrics are told", func(*etcdclient.Client) error {
+	c.eventually(t, "all metrics are exposed", func(*etcdclient.Client) error {
 		answer, err := http.Get(c.hosts[0].healthURL() + "/metrics")
 		if err != nil {
 			return err
@@ -49,7 +49,7 @@ func TestMembersExposeWhatMonitoringNames(t *testing.T) {
 		if missing := slices.DeleteFunc(slices.Clone(named), func(name string) bool {
 			return regexp.MustCompile(`\b` + name + `\b`).Match(exposed)
 		}); len(missing) > 0 {
-			return fmt.Errorf("monitoring names what etcd does not tell: %v", missing)
+			return fmt.Errorf("monitoring names what etcd does not expose: %v", missing)
 		}
 		return nil
 	})

@@ -29,7 +29,7 @@ import (
 	memberstart "github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
-// tells lets a host tell whether it is disabled, and how far its data are, as its pod does.
+// serveState lets a host report whether it is disabled, and how far its data are, as its pod does.
 func (c *cluster) serveState(t *testing.T, h *host) {
 	t.Helper()
 	address := netip.AddrPortFrom(h.address, 9980).String()
@@ -50,7 +50,7 @@ func (c *cluster) serveState(t *testing.T, h *host) {
 
 func (c *cluster) id(t *testing.T) (id uint64) {
 	t.Helper()
-	c.eventually(t, "the cluster tells its id", func(client *etcdclient.Client) error {
+	c.eventually(t, "the cluster reports its id", func(client *etcdclient.Client) error {
 		list, err := client.MemberList(t.Context(), c.Endpoints())
 		id = list.ClusterID
 		return err
@@ -455,7 +455,7 @@ func TestTheLastDataAreNotGivenUpForOlderOnesSinceTheirHostIsDisabled(t *testing
 	}
 }
 
-// comesBack lets a host of a cluster tell how far its data are, and makes it look as if it was switched off for some time.
+// comesBack lets a host of a cluster report how far its data are, and makes it look as if it was switched off for some time.
 func (c *cluster) comesBack(t *testing.T, h *host, id uint64) {
 	t.Helper()
 	if err := files.WriteJSON(t.Context(), filepath.Join(h.data(), memberstart.RevisionFile), memberstart.Revision{ClusterID: id, MaxRevision: 1}); err != nil {
@@ -502,7 +502,7 @@ func TestLostHostsThatComeBackTogetherDoNotReviveTheOldCluster(t *testing.T) {
 	})
 	after := memberstart.Cluster{ID: strconv.FormatUint(restored, 16), Endpoints: c.Endpoints()}
 
-	// The restored cluster is off too, and nobody tells of it.
+	// The restored cluster is off too, and nobody reports it.
 	h.process.Kill()
 	fresh.process.Kill()
 	for _, other := range lost {

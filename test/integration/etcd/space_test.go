@@ -72,7 +72,7 @@ func TestAFullEtcdAcceptsWritesAgain(t *testing.T) {
 	c.eventually(t, "it accepts writes", func(*etcdclient.Client) error { return write() })
 }
 
-// Situation D3: told before.
+// Situation D3: reported in advance.
 func TestAHostReportsWhoFillsTheDatabase(t *testing.T) {
 	t.Parallel()
 	c := start(t, etcdclienttest.Spec{Voters: 1})

@@ -42,7 +42,7 @@ func (s *scene) wantGuards(want string) {
 	}
 }
 
-// wantWait asks for words in what people are told about drains.
+// wantWait asks for words in the message about drains.
 func (s *scene) wantWait(words ...string) {
 	s.t.Helper()
 	got := s.condition("GuardControllerProgressing")
@@ -215,7 +215,7 @@ func TestG1DrainsThatWaitForEachOtherEndOnceTheirMembersAreGone(t *testing.T) {
 	s.settle(guard)
 	s.wantGuards("node-c node-d node-e")
 	if messages := s.eventMessages("QuorumGuardRemoved"); !strings.Contains(messages, "node-a") || !strings.Contains(messages, "node-b") {
-		t.Errorf("the removals are not told: %q", messages)
+		t.Errorf("the removals are not reported: %q", messages)
 	}
 	s.wantDrained("node-c", c, d)
 }
@@ -299,7 +299,7 @@ func (s *scene) readyGuards() int {
 	return ready
 }
 
-// evictable tells whether the guard of any of these nodes that is Ready could be evicted, without doing it.
+// evictable reports whether the guard of any of these nodes that is Ready could be evicted, without doing it.
 func (s *scene) evictable(hosts ...world.Host) bool {
 	s.t.Helper()
 	for _, h := range hosts {

@@ -17,7 +17,7 @@ import (
 
 const ours = observe.HookName + "=" + observe.HookOwner
 
-// act looks once and lets the hook controller act.
+// act observes once and lets the hook controller act.
 func (s *scene) act() {
 	s.t.Helper()
 	s.observe()
@@ -82,7 +82,7 @@ func TestH8AnotherControllerAppliesItsOwnHookAndAnnotationBesideOurs(t *testing.
 	}
 	s.wantHooks("theirs=them " + ours)
 
-	// And when ours goes, theirs stays.
+	// And when ours is removed, theirs stays.
 	s.node(a)
 	s.delete(a)
 	s.act()

@@ -282,7 +282,7 @@ func (s *scene) MemberList(context.Context, []string) (etcdclient.MemberList, er
 	return list, nil
 }
 
-// look observes and publishes a pass.
+// observe reads everything and publishes a pass.
 func (s *scene) observe() *pass.Pass {
 	s.t.Helper()
 	etcd := observe.Etcd{MemberList: facts.True, ClusterID: 1, Members: slices.Clone(s.members)}

@@ -80,7 +80,7 @@ func TestWorkersCostTheObserverNothing(t *testing.T) {
 	with := c.measure("with workers", func(watched *watchLog) {
 		watched.reset()
 		c.each(c.heartbeat)
-		// An event of a control-plane Node that comes after them shows that whatever there was to tell has been told.
+		// An event of a control-plane Node that comes after them shows that all earlier events have arrived.
 		c.cordon("master-0")
 		c.wait("the cordon is seen", watched.sees("master-0"))
 		watched.report(t, "while the status of all workers changes")
@@ -263,7 +263,7 @@ func (t *watchLog) sees(name string) func() error {
 func (t *watchLog) report(test *testing.T, when string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	test.Logf("%s: watches told %d events in %d bytes", when, len(t.events), t.bytes)
+	test.Logf("%s: watches sent %d events in %d bytes", when, len(t.events), t.bytes)
 	others := 0
 	for _, e := range t.events {
 		if !strings.Contains(e, `"name":"master-0"`) {
@@ -271,7 +271,7 @@ func (t *watchLog) report(test *testing.T, when string) {
 		}
 	}
 	if others > 0 || len(t.events) != 1 {
-		test.Errorf("%s watches told %d events, %d of them about others than the Node that was cordoned", when, len(t.events), others)
+		test.Errorf("%s watches sent %d events, %d of them about others than the Node that was cordoned", when, len(t.events), others)
 	}
 }
 
