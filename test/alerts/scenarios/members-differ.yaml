@@ -13,7 +13,7 @@ steps:
 - sleep: {for: 10s}
 - partition-peers: {host: master-0}
 - run:
-    command: [sh, -c, 'etcdctl member remove "$$(etcdctl member list | grep unstarted | cut -d, -f1)"']
+    command: [sh, -c, 'list=$$(etcdctl member list) || exit 1; id=$$(echo "$$list" | grep unstarted | cut -d, -f1); test -z "$$id" || etcdctl member remove $$id']
     within: 1m
 - sleep: {for: 40s}
 - heal-peers: {host: master-0}
@@ -36,7 +36,7 @@ steps:
     within: 2m
 - sleep: {for: 20s}
 - run:
-    command: [sh, -c, 'etcdctl member remove "$$(etcdctl member list | grep master-0 | cut -d, -f1)"']
+    command: [sh, -c, 'list=$$(etcdctl member list) || exit 1; id=$$(echo "$$list" | grep master-0 | cut -d, -f1); test -z "$$id" || etcdctl member remove $$id']
     within: 1m
 - wait:
     until: len(revisions) == 3 and all(revisions, .current == 2 and .target == 0) and healthyVoters == 3
