@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Records the series of test/alerts/recorded anew in the lab: of the tests that are named, or of all (45 minutes).
+# Records the series of test/alerts/recorded anew in the lab: of the tests that are named, or of all (55 minutes).
 # Each test keeps its interval and what it expects. Run `make build lab-parts` first.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -9,7 +9,7 @@ for test in "$@"; do
 	name=$(basename "$test" .yaml)
 	test=test/alerts/recorded/$name.yaml
 	fsync=false
-	[[ $name != slow-* ]] || fsync=true
+	[[ $name != slow* ]] || fsync=true
 	out=$(mktemp -d)
 	bin/etcdlab run --seed 1 --fsync="$fsync" --out "$out" "test/alerts/scenarios/$name.yaml"
 	# A scenario may have been played twice.

@@ -161,9 +161,12 @@ spec:
           If you cannot make them faster, set spec.controlPlaneHardwareSpeed of the etcd resource to Slower. etcd then holds fewer needless
           elections, and takes longer to replace a lost leader.
         runbook_url: https://github.com/openshift/cluster-etcd-operator/blob/main/docs/alerts.md#etcdhardwarespeeddoesnotfit
-    # Where Slower is the platform's default, one good day proves too little.
+    # Where Slower is the platform's default, one good day proves too little. Three hours count together, or each backup would begin the day anew.
     - alert: etcdHardwareSpeedDoesNotFit
-      expr: openshift_etcd:round_trip_and_sync_seconds:last5m < 0.05 and on () openshift_etcd_operator_heartbeat_interval_seconds{chosen="true"} > 0.1
+      expr: >-
+        max(histogram_quantile(0.99, sum by (node, To, le) (rate(etcd_network_peer_round_trip_time_seconds_bucket{job="etcd"}[3h]))))
+        + max(histogram_quantile(0.99, sum by (node, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd"}[3h])))) < 0.05
+        and on () openshift_etcd_operator_heartbeat_interval_seconds{chosen="true"} > 0.1
       for: 1d
       labels: {severity: info, namespace: openshift-etcd, proposed: Standard}
       annotations:
