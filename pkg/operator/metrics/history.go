@@ -3,6 +3,7 @@ package metrics
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
 	"time"
 
@@ -54,16 +55,25 @@ type replacement struct {
 // NewHistory returns the controller that writes down when each replacement reached each phase. It has no conditions: no decision
 // rests on these times.
 func NewHistory(o *pass.Operator, configMaps corev1client.ConfigMapInterface) pass.Controller {
+	// A failed write must not hide that a Machine hosted a member: the next pass may find the member removed.
+	var unwritten map[facts.MachineName]replacement
 	return pass.Controller{
 		Name:       historyController,
 		Conditions: func(*pass.Pass, []pass.Line, []pass.Line) []operatorv1.OperatorCondition { return nil },
 		Act: func(ctx context.Context, p *pass.Pass) (result pass.Result) {
-			result.Fail(o.PublishConfigMap(ctx, configMaps, historyConfigMap, historyController, func(existing map[string]string) (map[string]string, error) {
-				h := readHistory(existing)
+			h := history{UnderWay: unwritten}
+			err := o.PublishConfigMap(ctx, configMaps, historyConfigMap, historyController, func(existing map[string]string) (map[string]string, error) {
+				h = readHistory(existing)
+				maps.Copy(h.UnderWay, unwritten)
 				h.note(facts.NewView(&p.Snapshot))
 				text, err := json.Marshal(h)
 				return map[string]string{historyKey: string(text)}, err
-			}))
+			})
+			unwritten = nil
+			if err != nil {
+				unwritten = h.UnderWay
+			}
+			result.Fail(err)
 			return result
 		},
 	}

@@ -1,6 +1,7 @@
 package metrics
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,9 +14,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/kubernetes/fake"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	corelisters "k8s.io/client-go/listers/core/v1"
+	clienttesting "k8s.io/client-go/testing"
 	"k8s.io/component-base/metrics"
 	"k8s.io/utils/clock"
 
@@ -311,6 +314,20 @@ func TestTheReplacementThatEvictsTheOperatorIsTimed(t *testing.T) {
 	s.saw(95, append(replaced, w.MachineGone(w.A))...)
 	s.expect("replacements_total", "1")
 	s.expect("last_replacement_phase_duration_seconds", "phase=gone 50", "phase=joined 20", "phase=released 10", "phase=removed 10")
+}
+
+func TestAFailedWriteLosesNoReplacement(t *testing.T) {
+	s := newScene(t)
+	s.saw(0, w.Voter(w.D))
+	s.kube.PrependReactor("update", "configmaps", func(clienttesting.Action) (bool, runtime.Object, error) {
+		return s.source.Latest().Number == 2, nil, errors.New("leader changed")
+	})
+	s.saw(5, w.Voter(w.D), w.Deleting(w.A))
+	s.saw(6, w.Voter(w.D), w.Deleting(w.A), w.MemberGone(w.A))
+	s.saw(9, w.Voter(w.D), w.MemberGone(w.A), w.MachineGone(w.A))
+	s.saw(10, w.Voter(w.D), w.MemberGone(w.A), w.MachineGone(w.A))
+	s.expect("replacements_total", "1")
+	s.expect("last_replacement_phase_duration_seconds", "phase=gone 3", "phase=joined 5", "phase=removed 1")
 }
 
 func TestAMachineOfTheSameNameEndsAReplacement(t *testing.T) {

@@ -52,8 +52,8 @@ func (o *Operator) WriteConfigMap(ctx context.Context, configMaps corev1client.C
 	return true, nil
 }
 
-// PublishConfigMap is WriteConfigMap for a ConfigMap of openshift-etcd whose data follow from the pass alone. It asks the API server
-// only if the cache does not have them.
+// PublishConfigMap is WriteConfigMap for a ConfigMap of openshift-etcd whose data follow from the pass and the existing data. It
+// asks the API server only if the cache does not have them.
 func (o *Operator) PublishConfigMap(ctx context.Context, configMaps corev1client.ConfigMapInterface, name, manager string,
 	wanted func(existing map[string]string) (map[string]string, error)) error {
 	if cached, err := o.Cached.Get(name); err == nil {
