@@ -286,8 +286,9 @@ spec:
   # For telemetry: few series, and each has a day in it.
   - name: etcd-replacements
     rules:
+    # The count goes on from one pod of the operator to the next, and a restore of etcd sets it back.
     - record: openshift_etcd:replacements:last1d
-      expr: round(sum(increase(openshift_etcd_operator_replacements_total[1d])))
+      expr: max(openshift_etcd_operator_replacements_total) - min(min_over_time(openshift_etcd_operator_replacements_total[1d]))
     - record: openshift_etcd:replacement_phase_seconds:last
       expr: max by (phase) (openshift_etcd_operator_last_replacement_phase_duration_seconds)
     - record: openshift_etcd:membership_wait_seconds:last1d

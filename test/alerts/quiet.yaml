@@ -57,8 +57,9 @@ tests:
   - {series: 'openshift_etcd_operator_planned_work{kind="replacement"}', values: 0x5 1x42 0x80}
   - {series: 'openshift_etcd_operator_action{action="Wait",reason="MembershipAsExpected"}', values: 1x5 stale _x42 1x70}
   - {series: 'openshift_etcd_operator_action{action="Wait",reason="WaitingForReplacementVoter"}', values: _x6 1x29 stale}
-  - {series: 'openshift_etcd_operator_replacements_total{pod="1"}', values: 0x47 1x73}
-  - {series: 'openshift_etcd_operator_replacements_total{pod="2"}', values: _x60 0x60}
+  # A restore sets the count back. Later the Machine is gone before the next pod of the operator is scraped.
+  - {series: 'openshift_etcd_operator_replacements_total{pod="1"}', values: 8x2 7x44 stale}
+  - {series: 'openshift_etcd_operator_replacements_total{pod="2"}', values: _x50 8x70}
   - {series: 'openshift_etcd_operator_last_replacement_phase_duration_seconds{phase="joined",pod="1"}', values: _x48 1800x72}
   - {series: openshift_etcd_operator_last_pass_timestamp_seconds, values: 0+60x125}
   promql_expr_test:

@@ -27,6 +27,18 @@ tests:
   - {expr: *proposed, eval_time: 25h, exp_samples: [{labels: '{proposed="Standard"}', value: 1}]}
   - {expr: *proposed, eval_time: 27h, exp_samples: []}
 
+- name: A backup slows the disk for a moment, and the day does not begin anew.
+  interval: 2m
+  input_series:
+  - *near
+  - *trips
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",node="b",le="0.008"}', values: 0+100x399 39980+100x500}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",node="b",le="0.512"}', values: 0+100x900}
+  - *syncs
+  - {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="true"}', values: 0.5x900}
+  promql_expr_test:
+  - {expr: *proposed, eval_time: 25h, exp_samples: [{labels: '{proposed="Standard"}', value: 1}]}
+
 - name: Slower is the default of the platform.
   interval: 2m
   input_series: [*near, *trips, *fast, *syncs, {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="false"}', values: 0.5x900}]
