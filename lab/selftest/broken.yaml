@@ -78,15 +78,12 @@
     begin: revision = "1"
   breaks: expect condition NodeInstallerDegraded
 - scenario: backups
-  rule: R16.1
-  about: the container that makes backups sleeps
+  rule: R16.4
+  about: no pod is made for a backup that somebody asks for
   changes:
-  - function: pkg/operator/targetconfig.Settings.fill
-    begin: |
-      if container["name"] == "etcd-backup" {
-        container["command"] = []any{"sleep", "infinity"}
-      }
-  breaks: 9980/backup
+  - function: pkg/operator/backup.requests.make
+    begin: return nil
+  breaks: for name in one two three
 - scenario: defragment
   rule: R18.1
   about: no database is worth defragmenting
