@@ -11,14 +11,15 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 2m
-# A lease that is lost takes its key with it.
+# A lease that is lost takes its key with it. etcd renews none on the member that is defragmented, so each must outlast that:
+# 15 s, and a minute for 2 GB.
 - run:
     command:
     - bash
     - -c
     - |
       for i in {1..50}; do
-        lease=$$(etcdctl lease grant 15 | cut -d' ' -f2)
+        lease=$$(etcdctl lease grant $$((12 + $${DATABASE_MB:-130} / 42)) | cut -d' ' -f2)
         etcdctl put "holder/$$i" x --lease="$$lease"
         etcdctl lease keep-alive "$$lease" >/dev/null 2>&1 &
       done
@@ -37,8 +38,6 @@ steps:
     within: 15m
 # Filling stalls all members of a small machine. Nothing is worth defragmenting before the deletion.
 - wait: {until: 'healthyVoters == 3 and operator("Progressing").status == "False"', within: 1m}
-- assert: {name: one member is away at a time, that: healthyVoters >= 2}
-- assert: {name: the operator does not say that it is Progressing, that: 'operator("Progressing").status != "True"'}
 # A good half is deleted. Nobody reads what was before.
 - run:
     command:
@@ -48,8 +47,12 @@ steps:
       etcdctl del filling/1001 "filling/$$((1001 + $${DATABASE_MB:-130} * 58 / 100))"
       revision=$$(etcdctl get none -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)
       sleep 5
-      etcdctl compact "$$revision"
+      etcdctl compact "$$revision" --physical --command-timeout 50s
     within: 1m
+# A large compaction stalls all members as well.
+- wait: {until: healthyVoters >= 2, within: 10s}
+- assert: {name: one member is away at a time, that: healthyVoters >= 2}
+- assert: {name: the operator does not say that it is Progressing, that: 'operator("Progressing").status != "True"'}
 - run:
     command:
     - bash
