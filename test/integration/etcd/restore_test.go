@@ -348,7 +348,7 @@ func TestARestoreThatWasInterruptedGoesOnWhenItIsCalledAgain(t *testing.T) {
 func TestTheDataOfTheLastHostAreRestoredWithoutABackup(t *testing.T) {
 	c := startAsPods(t, 3)
 	h := c.hosts[0]
-	c.put(t, h, 0, 100)
+	c.putToLast(t, h, 0, 100)
 	config := c.restoreOn(t, h, "")
 	if err := restore.Run(t.Context(), config); err == nil || !strings.Contains(err.Error(), "the cluster has quorum") {
 		t.Errorf("with quorum: %v", err)
@@ -386,7 +386,7 @@ func TestTheDataOfTheLastHostAreRestoredWithoutABackup(t *testing.T) {
 func TestTwoOfFiveVotersGoOnAloneOnlyOnceTheOthersAreNamedAsLost(t *testing.T) {
 	c := startAsPods(t, 5)
 	h, beside, others := c.hosts[0], c.hosts[1], c.hosts[2:]
-	c.put(t, h, 0, 100)
+	c.putToLast(t, h, 0, 100)
 	id := c.id(t)
 	// To the two, those from whom they are cut off are as silent as if they did not run.
 	for _, other := range others {
