@@ -58,6 +58,8 @@ type Config struct {
 	EtcdVersion string
 	// Manifests is the folder with those of the operator.
 	Manifests string
+	// MostWrites caps the scenario's writes per second, unless it is 0.
+	MostWrites int
 }
 
 // ErrStopped says that the scenario was not played to its end; the recording
@@ -99,6 +101,9 @@ func Play(ctx context.Context, config Config, out io.Writer) error {
 	parsed, err := scenario.Parse(config.File, []byte(config.Source), config.Seed)
 	if err != nil {
 		return err
+	}
+	if config.MostWrites > 0 {
+		parsed.Load.Writes = min(parsed.Load.Writes, config.MostWrites)
 	}
 	p := &Player{config: config, scenario: parsed, progress: newProgressWriter(out), sampled: make(chan struct{}), drains: map[string]func(){}, random: scenario.Random(config.Seed, "steps")}
 	if err := p.connect(); err != nil {

@@ -46,6 +46,10 @@ type runOptions struct {
 	out      string
 	keep     bool
 	fsync    bool
+	// mostWrites caps the load, unless it is 0.
+	mostWrites int
+	// enough, if set, ends a scenario once it accepts the verdict on what is recorded so far.
+	enough func(oracle.Verdict) bool
 }
 
 func newRun() *cobra.Command {
@@ -346,7 +350,7 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 		}
 	}
 	config := player.Config{File: file, Source: s.Source, Seed: options.seed, Folder: folder, PrivateEtcd: s.PrivateEtcd, EtcdVersion: options.etcd}
-	config.Manifests = filepath.Join(lab.Programs, "manifests")
+	config.Manifests, config.MostWrites = filepath.Join(lab.Programs, "manifests"), options.mostWrites
 	lab.ControlPlanes, lab.Workers, lab.PrivateEtcd = s.ControlPlanes, s.Workers, s.PrivateEtcd
 	lab.Arbiters, lab.UserProvisioned, lab.Families = s.Arbiters, s.UserProvisioned, nil
 	for _, family := range s.IPFamilies {
@@ -373,6 +377,12 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 				p.ended <- p.play(playing)
 				finish()
 			}()
+			if options.enough != nil {
+				go func() {
+					awaitVerdict(playing, folder, options.enough)
+					finish()
+				}()
+			}
 		}
 	})
 	p.screen.End()
@@ -389,6 +399,21 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 		return oracle.Verdict{}, err
 	}
 	return judge(folder, options.seed)
+}
+
+// awaitVerdict judges a growing recording until enough accepts the verdict or ctx ends.
+// The pauses grow, since each judgement reads all of it.
+func awaitVerdict(ctx context.Context, folder string, enough func(oracle.Verdict) bool) {
+	for pause := 5 * time.Second; ; pause += 2 * time.Second {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+		if recording, err := history.Read(folder); err == nil && enough(oracle.Judge(recording)) {
+			return
+		}
+	}
 }
 
 // judge prints the verdict and keeps it, and the report, beside the recording.

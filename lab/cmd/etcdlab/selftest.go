@@ -13,10 +13,14 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/unix"
 
+	"github.com/openshift/cluster-etcd-operator/lab/oracle"
 	"github.com/openshift/cluster-etcd-operator/lab/parts"
 	"github.com/openshift/cluster-etcd-operator/lab/selftest"
 	"github.com/openshift/cluster-etcd-operator/lab/session"
 )
+
+// lightLoad is writes per second. No entry is about speed, and the full load takes half of a lab's processor time.
+const lightLoad = 18
 
 type selftestOptions struct {
 	run  runOptions
@@ -33,7 +37,8 @@ func newSelftest() *cobra.Command {
 For each entry of lab/selftest/broken.yaml, or each about the scenarios named, an
 operator is built whose sources are changed as the entry says (in an overlay; no
 file changes), the scenario is played with it, and the verdict must find broken
-what the entry expects.
+what the entry expects. The load is light, and a scenario ends as soon as it has
+noticed.
 
 The exit status is 0 only if every broken rule was noticed.`,
 		RunE: func(command *cobra.Command, arguments []string) error {
@@ -127,7 +132,8 @@ func (o selftestOptions) playBroken(ctx context.Context, e selftest.Entry, binar
 	}
 	fmt.Printf("\n== %s without %s: %s\n", e.Scenario, e.Rule, e.About)
 	options := o.run
-	options.operator = binary
+	options.operator, options.mostWrites = binary, lightLoad
+	options.enough = func(verdict oracle.Verdict) bool { return e.Noticed(verdict) != "" }
 	verdict, err := playOne(ctx, parsed, file, folder, lab, options)
 	if err != nil {
 		return "", err
