@@ -7,6 +7,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
 // askForOwn refuses before anything is copied. The copy, its backup and what is restored from that are on the disk together.
@@ -29,9 +31,12 @@ func (r *restoring) saveOwn(ctx context.Context) error {
 	if err := os.CopyFS(filepath.Join(data, "member"), os.DirFS(filepath.Join(r.DataDirectory, "member"))); err != nil {
 		return fmt.Errorf("copy the data of this host: %w", err)
 	}
-	err := r.serve(ctx, data, func(ctx context.Context, endpoint string) error {
-		return write(filepath.Join(r.Backup, "snapshot_own.db"), func(to io.Writer) error { return r.client.Snapshot(ctx, endpoint, to) })
-	}, "--force-new-cluster")
+	err := wal.CommitAll(data)
+	if err == nil {
+		err = r.serve(ctx, data, func(ctx context.Context, endpoint string) error {
+			return write(filepath.Join(r.Backup, "snapshot_own.db"), func(to io.Writer) error { return r.client.Snapshot(ctx, endpoint, to) })
+		}, "--force-new-cluster")
+	}
 	if err != nil {
 		return fmt.Errorf("read the data of this host (if only their log is damaged, cluster-backup.sh makes a backup of them that can be restored): %w", err)
 	}

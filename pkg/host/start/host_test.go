@@ -28,7 +28,7 @@ func logHead(t *testing.T, ids pb.Metadata) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const before = 0x1234
+	const before, recordMetadata, recordChecksum = 0x1234, 1, 4
 	record := func(kind uint64, sum uint32, data []byte) []byte {
 		message := protowire.AppendVarint(protowire.AppendTag(nil, 1, protowire.VarintType), kind)
 		message = protowire.AppendVarint(protowire.AppendTag(message, 2, protowire.VarintType), uint64(sum))

@@ -13,6 +13,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
 // doubt is how long etcd must be away before a backup may have been restored elsewhere, and how long silent hosts are waited for.
@@ -78,7 +79,7 @@ func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard 
 
 // lastEntry returns when etcd has written to its log last.
 func lastEntry(directory string) (last time.Time) {
-	logs, _ := filepath.Glob(filepath.Join(directory, memberFolder, "wal", "*.wal"))
+	logs, _ := wal.Files(directory)
 	for _, log := range logs {
 		if at := modified(log); at.After(last) {
 			last = at

@@ -94,14 +94,6 @@ func (c *cluster) put(t *testing.T, h *host, from, to int) {
 	})
 }
 
-// putToLast writes keys that a restore without a backup must keep. That restore drops what the host's log does not mark as
-// committed, and etcd writes the mark only with the next change (rule R17.5).
-func (c *cluster) putToLast(t *testing.T, h *host, from, to int) {
-	t.Helper()
-	c.put(t, h, from, to)
-	c.put(t, h, to-1, to)
-}
-
 // restore starts a new cluster of one member with the data of a backup, and returns how many keys begin with "key-".
 func (c *cluster) restore(t *testing.T, b backup.Backup) int64 {
 	t.Helper()

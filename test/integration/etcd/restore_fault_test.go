@@ -431,7 +431,7 @@ func TestTheLastDataAreNotGivenUpForOlderOnesSinceTheirHostIsDisabled(t *testing
 	c.put(t, later, 0, 100)
 	id := c.id(t)
 	h.process.Kill()
-	c.putToLast(t, later, 100, 200)
+	c.put(t, later, 100, 200)
 	lost.process.Kill()
 	c.serveState(t, later)
 	c.disable(t, later, id)

@@ -348,7 +348,7 @@ func TestARestoreThatWasInterruptedGoesOnWhenItIsCalledAgain(t *testing.T) {
 func TestTheDataOfTheLastHostAreRestoredWithoutABackup(t *testing.T) {
 	c := startAsPods(t, 3)
 	h := c.hosts[0]
-	c.putToLast(t, h, 0, 100)
+	c.put(t, h, 0, 100)
 	config := c.restoreOn(t, h, "")
 	if err := restore.Run(t.Context(), config); err == nil || !strings.Contains(err.Error(), "the cluster has quorum") {
 		t.Errorf("with quorum: %v", err)
@@ -382,11 +382,36 @@ func TestTheDataOfTheLastHostAreRestoredWithoutABackup(t *testing.T) {
 	c.serves(t, other)
 }
 
+// R17.5
+func TestARestoreWithoutABackupKeepsTheLastWriteBeforeACrash(t *testing.T) {
+	c := startAsPods(t, 3)
+	h := c.hosts[0]
+	// The database lags behind the log, as it does for a tenth of a second after each write.
+	h.more = []string{"--backend-batch-interval=1h"}
+	h.process.Kill()
+	c.startAgain(t, h)
+	c.serves(t, h)
+	c.put(t, h, 0, 10)
+	config := c.restoreOn(t, h, "")
+	for _, host := range c.hosts {
+		host.process.Kill()
+	}
+	for _, other := range c.hosts[1:] {
+		config.Lost = append(config.Lost, other.address.String())
+	}
+	if err := restore.Run(t.Context(), config); err != nil {
+		t.Fatal(err)
+	}
+	if count, _ := c.countAt(t, h); count != 10 {
+		t.Errorf("%d keys, want 10", count)
+	}
+}
+
 // T9
 func TestTwoOfFiveVotersGoOnAloneOnlyOnceTheOthersAreNamedAsLost(t *testing.T) {
 	c := startAsPods(t, 5)
 	h, beside, others := c.hosts[0], c.hosts[1], c.hosts[2:]
-	c.putToLast(t, h, 0, 100)
+	c.put(t, h, 0, 100)
 	id := c.id(t)
 	// To the two, those from whom they are cut off are as silent as if they did not run.
 	for _, other := range others {
