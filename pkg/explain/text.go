@@ -173,29 +173,67 @@ func (p *page) heading(e *Explanation) {
 // headline says what happens next, and what is waited for.
 func (p *page) headline(e *Explanation) {
 	p.WriteByte('\n')
-	label, next := "NEXT     ", false
-	for _, w := range e.Warnings {
-		if w.Reason == OperatorNotRunning {
-			label = "WOULD    "
-			p.say("STOPPED  ", w.Message)
-		}
-	}
-	switch state := e.Facts.ManagementState; {
-	case state == "":
+	label := "NEXT     "
+	if p.whyStopped(e) {
 		label = "WOULD    "
-		p.say("UNKNOWN  ", "the etcd resource was not read, or is not there: without it the operator writes nothing, since it knows neither spec.managementState "+
-			"nor what is being installed; the rest says what it would do if it is Managed and nothing is [R9.5 R10.1]")
-	case Stopped(operatorv1.ManagementState(state)):
-		label = "WOULD    "
-		p.say("STOPPED  ", "spec.managementState of the etcd resource is "+string(state)+": the operator writes nothing; the rest says what it would do otherwise [R9.5]")
-		p.say("         ", "to unblock: set spec.managementState of etcds.operator.openshift.io/cluster to Managed")
 	}
 	if q := e.Quorum; !q.Held.Holds() && (e.Facts.MembersKnown || e.Source == SourceLive) {
 		p.say("QUORUM   ", q.Finding.String())
 		p.say("         ", remedy(q.Unblock))
 	}
+	m, next := e.Membership, p.nextSteps(e, label)
+	switch {
+	case m.Action == "Wait" && m.Reason != string(reason.MembershipAsExpected):
+		p.say("WAITING  ", m.Finding.String())
+		if what := remedy(m.Unblock); what != "" {
+			p.say("         ", what)
+		}
+	case m.Action == "Wait" && !next:
+		p.say("NOTHING  ", m.Finding.String())
+	case m.Action == "Wait":
+		p.say("MEMBERS  ", m.Finding.String())
+	}
+	switch g := e.Guard; {
+	case g.Passing != "":
+		p.say("DRAINS   ", string(g.Passing))
+	case len(g.Holds) > 0 && e.Facts.ManagementState != "":
+		more := ""
+		if n := len(g.Holds) - 1; n > 0 {
+			more = fmt.Sprintf(", and for %d more (see drains)", n)
+		}
+		p.say("DRAINS   ", g.Holds[0].Finding.String()+more)
+	}
+	for _, u := range e.Urgent {
+		p.say("ALSO     ", u.Finding.String())
+		p.say("         ", remedy(u.Unblock))
+	}
+}
+
+// whyStopped says why the operator writes nothing, if that is so.
+func (p *page) whyStopped(e *Explanation) (stopped bool) {
+	for _, w := range e.Warnings {
+		if w.Reason == OperatorNotRunning {
+			stopped = true
+			p.say("STOPPED  ", w.Message)
+		}
+	}
+	switch state := e.Facts.ManagementState; {
+	case state == "":
+		stopped = true
+		p.say("UNKNOWN  ", "the etcd resource was not read, or is not there: without it the operator writes nothing, since it knows neither spec.managementState "+
+			"nor what is being installed; the rest says what it would do if it is Managed and nothing is [R9.5 R10.1]")
+	case Stopped(operatorv1.ManagementState(state)):
+		stopped = true
+		p.say("STOPPED  ", "spec.managementState of the etcd resource is "+string(state)+": the operator writes nothing; the rest says what it would do otherwise [R9.5]")
+		p.say("         ", "to unblock: set spec.managementState of etcds.operator.openshift.io/cluster to Managed")
+	}
+	return stopped
+}
+
+// nextSteps says what the operator changes next, and which Machines it no longer holds.
+func (p *page) nextSteps(e *Explanation, label string) (said bool) {
 	do := func(text string, f Finding, dependsOn []string) {
-		next = true
+		said = true
 		f.Message = text
 		if len(dependsOn) == 0 || e.Facts.ManagementState == "" {
 			p.say(label, f.String())
@@ -223,10 +261,10 @@ func (p *page) headline(e *Explanation) {
 		case machine.Action != "None":
 			do(machine.Message, machine.Finding, nil)
 		case released && len(machine.HeldBy) > 0:
-			next = true
+			said = true
 			p.say("HELD     ", "Machine "+machine.Name+" is deleting and etcd no longer holds it; it is held by: "+machine.held())
 		case machine.Reason == string(reason.HookStrippedFromDeletingMachine):
-			next = true
+			said = true
 			p.say("UNHELD   ", "Machine "+machine.Name+" is deleting without the hook and hosts a member: once its node is drained its host ends, "+
 				"with the member still in etcd; it is held by: "+machine.held()+" ["+machine.Rule+" "+machine.Reason+"]")
 		}
@@ -242,31 +280,7 @@ func (p *page) headline(e *Explanation) {
 	if e.Rollout.Step != "None" {
 		do(e.Rollout.Message, e.Rollout.Finding, nil)
 	}
-	switch {
-	case m.Action == "Wait" && m.Reason != string(reason.MembershipAsExpected):
-		p.say("WAITING  ", m.Finding.String())
-		if what := remedy(m.Unblock); what != "" {
-			p.say("         ", what)
-		}
-	case m.Action == "Wait" && !next:
-		p.say("NOTHING  ", m.Finding.String())
-	case m.Action == "Wait":
-		p.say("MEMBERS  ", m.Finding.String())
-	}
-	switch g := e.Guard; {
-	case g.Passing != "":
-		p.say("DRAINS   ", string(g.Passing))
-	case len(g.Holds) > 0 && e.Facts.ManagementState != "":
-		more := ""
-		if n := len(g.Holds) - 1; n > 0 {
-			more = fmt.Sprintf(", and for %d more (see drains)", n)
-		}
-		p.say("DRAINS   ", g.Holds[0].Finding.String()+more)
-	}
-	for _, u := range e.Urgent {
-		p.say("ALSO     ", u.Finding.String())
-		p.say("         ", remedy(u.Unblock))
-	}
+	return said
 }
 
 // held lists what keeps the Machine from going.
