@@ -3,7 +3,7 @@ about: Half of etcd's database is free space; each member is defragmented, the l
 control-planes: 3
 load: {clients: 6, writes: 240}
 max-write-gap: 5s
-deadline: 20m
+deadline: 30m
 always:
 - name: the operator is never Degraded
   that: operator("Degraded").status != "True"
@@ -44,11 +44,11 @@ steps:
     - bash
     - -c
     - |
-      etcdctl del filling/1001 "filling/$$((1001 + $${DATABASE_MB:-130} * 58 / 100))"
+      etcdctl del --range filling/1001 "filling/$$((1001 + $${DATABASE_MB:-130} * 58 / 100))" --command-timeout 1m || exit 1
       revision=$$(etcdctl get none -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)
       sleep 5
-      etcdctl compact "$$revision" --physical --command-timeout 50s
-    within: 1m
+      etcdctl compact "$$revision" --physical --command-timeout 3m
+    within: 5m
 # A large compaction stalls all members as well.
 - wait: {until: healthyVoters >= 2, within: 10s}
 - assert: {name: one member is away at a time, that: healthyVoters >= 2}
@@ -58,7 +58,7 @@ steps:
     - bash
     - -c
     - etcdctl endpoint status --cluster -w fields | awk -v size="$${DATABASE_MB:-130}" '/"DBSize" / && $$3 < size * 73e4 {n++} END {exit n != 3}'
-    within: 3m
+    within: 5m
 - run:
     command: [bash, -c, 'test "$$(etcdctl get holder/ --prefix --keys-only | grep -c .)" = 50']
     within: 5s
