@@ -359,7 +359,7 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		restarted  = "no voter is restarted but by the scenario"
 		leaves     = "a restart for a new revision leaves a quorum"
 		revisions  = "no revision is made but for what the scenario changed"
-		reported   = "a condition tells of every deleting Machine, with a Reason"
+		reported   = "a condition names every deleting Machine, with a Reason"
 		unknown    = "passes act on nothing that they call unknown"
 		there      = "passes saw what was there"
 		removals   = "passes remove no voter that is needed"
@@ -635,7 +635,7 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 			w.pass(8 * second).Hooks.Machines[0].Action, w.pass(8 * second).Snapshot.Machines[0].Addresses = history.RemoveHook, nil
 		}, takes, Broken, "Machine ma loses the hook, and hosts ma"},
 		"a pass that gives a hook to a deleting Machine": {nil, func(w *world) { w.pass(8 * second).Hooks.Machines[0].Action = history.AddHook }, takes, Broken, "Machine ma gains the hook, and is deleting"},
-		"a pass that deletes the guard of a vote":        {nil, func(w *world) { w.pass(8 * second).Guard.Pods[1].Action = history.DeletePod }, guards, Broken, "the guard on mb is deleted, and stands for mb"},
+		"a pass that deletes the guard of a vote":        {nil, func(w *world) { w.pass(8 * second).Guard.Pods[1].Action = history.DeletePod }, guards, Broken, "the guard on mb is deleted, and protects mb"},
 		"two passes that saw the same and differ": {nil, func(w *world) {
 			w.pass(7 * second).Seen = json.RawMessage(`{"ObservedAt":1,"Members":[{"ID":1,"AppliedIndex":7},{"ID":2,"AppliedIndex":9}],"Nth":7}`)
 			w.pass(8 * second).Seen = json.RawMessage(`{"Nth":7,"Members":[{"ID":2,"AppliedIndex":5},{"ID":1,"AppliedIndex":6}],"ObservedAt":2}`)

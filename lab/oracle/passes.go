@@ -354,7 +354,7 @@ func (p *passJudge) deletesNeededGuard() string {
 			continue
 		}
 		if g := p.Snapshot.Guards[guard]; (g.Phase == "Running" || g.Phase == "Pending") && !g.Outdated {
-			return fmt.Sprintf("the guard on %s is deleted, and stands for %s", v.Node, p.Snapshot.Members[voter].Name)
+			return fmt.Sprintf("the guard on %s is deleted, and protects %s", v.Node, p.Snapshot.Members[voter].Name)
 		}
 	}
 	return ""

@@ -18,7 +18,7 @@ const silence = 12 * time.Second
 
 // waits: whatever a deleting Machine waits for is named, at every moment.
 func (j *judge) waits() {
-	const text = "a condition tells of every deleting Machine, with a Reason"
+	const text = "a condition names every deleting Machine, with a Reason"
 	if j.Start.ByHand {
 		return
 	}

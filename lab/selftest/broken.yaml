@@ -30,7 +30,7 @@
   changes:
   - function: pkg/operator/membership.progress
     begin: return nil
-  breaks: a condition tells of every deleting Machine, with a Reason [L4 R9.1 R9.2]
+  breaks: a condition names every deleting Machine, with a Reason [L4 R9.1 R9.2]
 - scenario: replace-one
   rule: R13.1
   about: the etcd pod is another one every minute, though nobody has set anything
@@ -409,7 +409,7 @@
   breaks: one operator acts at a time [R10.4 I6]
 - scenario: stale-guard-after-removal
   rule: R7.2
-  about: the guard of a member that is gone stays, and counts as one that stands for a vote
+  about: the guard of a member that is gone stays, and counts as one that protects a vote
   changes: [*guard-is-vote, *guard-stays]
   breaks: one drain at a time
 - scenario: cut-off-from-peers-no-drain

@@ -21,7 +21,7 @@ func TestWhoJoinsNext(t *testing.T) {
 		"a learner on a cordoned node": {[]factstest.Edit{factstest.Learner(factstest.D), factstest.Cordoned(factstest.D), factstest.Deleting(factstest.A)},
 			reason.NodeCordoned},
 		"a node that waits for a voter": {[]factstest.Edit{factstest.Waiting(factstest.D), factstest.Unhealthy(factstest.B, 0)}, reason.VoterNotHealthy},
-		"a node of a Machine that goes is none": {[]factstest.Edit{factstest.Voter(factstest.D), factstest.Released(factstest.A), factstest.MemberGone(factstest.A)},
+		"a node of a deleting Machine is none": {[]factstest.Edit{factstest.Voter(factstest.D), factstest.Released(factstest.A), factstest.MemberGone(factstest.A)},
 			""},
 		"a Machine without a node is none": {[]factstest.Edit{factstest.NewMachine(factstest.D), factstest.Deleting(factstest.A)}, ""},
 	} {

@@ -21,7 +21,7 @@ steps:
 - expect: {that: healthyVoters == 2 and budget.minAvailable == 3}
 - expect:
     event: {reason: QuorumGuardBudgetChanged}
-# Its own guard is Ready, and stands for a vote that is needed.
+# Its own guard is Ready, and protects a vote that is needed.
 - drain: {node: $other, expect: refused, within: 15s, every: 500ms}
 - expect: {that: 'guard("$other").ready and healthyVoters == 2'}
 - heal-peers: {host: $away}

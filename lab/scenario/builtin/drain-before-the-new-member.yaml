@@ -25,7 +25,7 @@ steps:
 - expect:
     condition: {type: GuardControllerProgressing, status: "True", reason: DrainsWaitForMachine, contains: master-3}
 - assert:
-    name: no guard goes before the new member votes
+    name: no guard is removed before the new member votes
     that: guard("$drained").ready or member("master-3").voter
 - start: {host: master-3}
 - drain: {node: $drained, within: 2m}

@@ -31,7 +31,7 @@ steps:
     until: voters == 4 and healthyVoters == 4 and count(guards, .ready) == 4
     within: 2m
 - assert:
-    name: no guard goes while the old member is there
+    name: no guard is removed while the old member is there
     that: guard("$upgraded").ready or voters == 3
 - drain: {node: $upgraded, expect: refused, within: 15s}
 - expect:

@@ -31,7 +31,7 @@ steps:
     name: the hook does not come back
     that: not machine("$old").hooked
 - assert:
-    name: the member goes before its guard
+    name: the member is removed before its guard
     that: guard("$old").ready or not member("$old").voter
 # The Machine API drains now.
 - wait:
@@ -53,7 +53,7 @@ steps:
     that: member("master-3").voter and voters == 3
 - expect:
     event: {reason: MemberRemove, object: Machine/$old}
-# Deleted, not evicted: it stands for no vote any more.
+# Deleted, not evicted: it protects no vote any more.
 - expect:
     event: {reason: QuorumGuardRemoved, contains: etcd-guard-$old}
 - wait:

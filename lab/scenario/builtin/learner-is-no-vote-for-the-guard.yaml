@@ -35,7 +35,7 @@ steps:
 - expect:
     condition: {type: GuardControllerProgressing, status: "True", contains: master-3}
 - assert:
-    name: no guard goes before the learner votes
+    name: no guard is removed before the learner votes
     that: guard("$other").ready or voters == 3
 - edit:
     object: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: master-3}

@@ -28,7 +28,7 @@ steps:
     condition: {type: GuardControllerProgressing, status: "True", reason: DrainsWaitForMoreVoters}
 - create: {machine: master-3, like: $dead}
 - assert:
-    name: no guard goes before a third member votes
+    name: no guard is removed before a third member votes
     that: guard("$other").ready or voters == 3
 - drain: {node: $other, within: 2m}
 - expect:

@@ -192,7 +192,7 @@ func (c *cluster) faults() map[string]func() {
 				c.leaves["d"] = issued{}
 			}
 		},
-		"a node goes": func() { delete(c.hosts, "d"); delete(c.leaves, "d") },
+		"a node is deleted": func() { delete(c.hosts, "d"); delete(c.leaves, "d") },
 	}
 	for secret := range c.leaves {
 		faults["the certificate of "+secret+" is deleted"] = func() { c.leaves[secret] = issued{} }

@@ -181,7 +181,7 @@ var scalingCases = []testCase{
 		holds: holds(reason.DrainsWaitForMachine, "machine-d"),
 	},
 	{
-		name:  "S8 three machines deleting at once hold drains back until the surplus voter goes",
+		name:  "S8 three machines deleting at once hold drains back until the surplus voter is removed",
 		world: edits(world.Deleting(a, b, c), world.Voter(d)),
 		min:   4,
 		holds: holds(reason.DrainsWaitForSurplusVoter, "machine-a"),
@@ -430,7 +430,7 @@ var podCases = []testCase{
 		holds: holds(reason.DrainsWaitForGuardWithoutVote, "node-d"),
 	},
 	{
-		name:  "R7.1 without a functional Machine API the guard of a learner goes with its node",
+		name:  "R7.1 without a functional Machine API the guard of a learner is removed with its node",
 		world: edits(world.Learner(d), world.NoMachineAPI(), unready(d), world.Node(d, func(n *facts.Node) { n.Deleting = true })),
 		min:   3,
 		pods:  lines(does(remove, d, reason.GuardStandsForNoMember)),
@@ -694,7 +694,7 @@ var podCases = []testCase{
 		pods:  lines(refuses(remove, b, reason.GuardWaitsForUncordon)),
 	},
 	{
-		name:  "R7.4 of outdated guards one goes at a time, by name",
+		name:  "R7.4 of outdated guards one is removed at a time, by name",
 		world: edits(outdated(c), outdated(b), outdated(a), closed()),
 		min:   4,
 		says:  finding(reason.GuardRemakeWaits),

@@ -147,7 +147,7 @@ var mutantCases = []testCase{
 		holds: holds(reason.DrainsWaitForInstall, "node-a", reason.DrainsWaitForGuard, "node-b"),
 	},
 	{
-		name:  "R7.4 a guard that has ended goes at once, outdated or not",
+		name:  "R7.4 a guard that has ended is removed at once, outdated or not",
 		world: edits(outdated(a), ended(a)),
 		min:   2,
 		pods:  lines(does(remove, a, reason.GuardFinished)),

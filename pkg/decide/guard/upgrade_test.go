@@ -13,8 +13,8 @@ func TestAnUpgradeAndAGuardDoNotWaitForEachOther(t *testing.T) {
 		return world.Facts(func(s *facts.Snapshot) { s.LatestRevision, s.Nodes[0].Etcd.Revision = 2, revision })
 	}
 	for name, test := range map[string]struct {
-		world []world.Edit
-		goes  bool
+		world   []world.Edit
+		deleted bool
 	}{
 		"its voter was removed to join anew":            {edits(world.MemberGone(a)), true},
 		"it has ended":                                  {edits(ended(a)), true},
@@ -28,7 +28,7 @@ func TestAnUpgradeAndAGuardDoNotWaitForEachOther(t *testing.T) {
 		"an owner is unknown too":                       {edits(ended(a), world.Member(b, func(m *facts.Member) { m.PeerAddresses = nil })), false},
 	} {
 		pod := guard.Decide(world.New(append(edits(version(facts.False)), test.world...)...)).Pods[0]
-		if (pod.Action == guard.PodDelete) != test.goes {
+		if (pod.Action == guard.PodDelete) != test.deleted {
 			t.Errorf("%s: %s: %s", name, pod.Action, pod.Message())
 		}
 	}

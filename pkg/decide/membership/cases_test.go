@@ -98,7 +98,7 @@ var scalingCases = []testCase{
 		refused: lines(refuses(promote, d, reason.WaitingForLearnerToCatchUp)),
 	},
 	{
-		name:    "S5 a learner in sync becomes a voter before the voter that it replaces goes",
+		name:    "S5 a learner in sync becomes a voter before the voter that it replaces is removed",
 		world:   edits(world.Learner(d), world.Deleting(a)),
 		want:    promotes(d, reason.PromotingLearner),
 		refused: lines(refuses(remove, a, reason.WaitingForReplacementVoter)),
@@ -116,7 +116,7 @@ var scalingCases = []testCase{
 		want: waits(b, reason.WaitingForEndpoints),
 	},
 	{
-		name: "S6 of the live voters b, c and d none goes while three are desired, whatever etcd-endpoints lists",
+		name: "S6 of the live voters b, c and d none is removed while three are desired, whatever etcd-endpoints lists",
 		world: edits(world.Voter(d), world.MemberGone(a), world.NodeGone(a), world.MachineGone(a), world.Deleting(b),
 			endpoints(a, b, c)),
 		want: waits(b, reason.WaitingForReplacementVoter),
@@ -140,7 +140,7 @@ var scalingCases = []testCase{
 		refused: lines(refuses(add, e, reason.WaitingForOtherLearner).of("node-d")),
 	},
 	{
-		name:  "S8 three machines deleting at once: one voter goes for the one that came",
+		name:  "S8 three machines deleting at once: one voter is removed for the one that came",
 		world: edits(world.Deleting(a, b, c), world.Voter(d), world.Waiting(e, f)),
 		want:  removes(a, reason.RemovingReplacedMember),
 		moves: d,
@@ -164,7 +164,7 @@ var scalingCases = []testCase{
 		message: "3 of 3 voters are healthy and nobody waits to join or to leave",
 	},
 	{
-		name: "S9 a voter on a node whose kubelet stopped goes although the revision never lands there",
+		name: "S9 a voter on a node whose kubelet stopped is removed although the revision never lands there",
 		world: edits(world.Voter(d), world.Deleting(a), notReady(a), podNotReady(a),
 			rollout(2, b, c, d), target(a, 2)),
 		want:  removes(a, reason.RemovingReplacedMember),
@@ -201,7 +201,7 @@ var scalingCases = []testCase{
 		want:  removes(d, reason.RemovingLearnerOfDeletingMachine),
 	},
 	{
-		name:    "S13 of three leaving voters the dead one goes first",
+		name:    "S13 of three leaving voters the dead one is removed first",
 		world:   edits(world.Voter(d, e, f), world.Deleting(a, b, c), world.HostDead(b, 5*time.Minute)),
 		want:    removes(b, reason.RemovingDeadMember),
 		refused: lines(refuses(remove, a, reason.WaitingForRemainingVoters).of("node-b")),
@@ -214,13 +214,13 @@ var scalingCases = []testCase{
 		refused: lines(refuses(remove, c, reason.WaitingForAnotherChange).of("node-a")),
 	},
 	{
-		name:  "S13 the last of three leaving voters goes",
+		name:  "S13 the last of three leaving voters is removed",
 		world: edits(world.Voter(d, e, f), world.Deleting(a, b, c), world.HostDead(b, 5*time.Minute), world.MemberGone(a, b)),
 		want:  removes(c, reason.RemovingReplacedMember),
 		moves: d,
 	},
 	{
-		name: "S14 the voter whose zone keeps another one goes first, although the other's deletion is older",
+		name: "S14 the voter whose zone keeps another one is removed first, although the other's deletion is older",
 		world: edits(world.Voter(d), zone(a, "1"), zone(b, "2"), zone(c, "3"), zone(d, "1"),
 			world.DeletingSince(a, world.Epoch.Add(time.Hour)), world.Deleting(b)),
 		want:  removes(a, reason.RemovingReplacedMember),
@@ -449,7 +449,7 @@ var scalingCases = []testCase{
 	},
 
 	{
-		name:  "G11 a voter whose hook a person stripped goes once its replacement votes",
+		name:  "G11 a voter whose hook a person stripped is removed once its replacement votes",
 		world: edits(world.Released(a), world.Voter(d)),
 		want:  removes(a, reason.RemovingReplacedMember),
 		moves: b,

@@ -27,7 +27,7 @@ func TestWhichVotersTheEndpointsName(t *testing.T) {
 	}{
 		"nobody leaves":                                            {edits(), all},
 		"a voter joined and nobody leaves":                         {edits(world.Voter(d), endpoints(a, b, c)), all},
-		"the new voter comes and the old one goes":                 {replaced(), without(a)},
+		"the new voter comes and the old one leaves":               {replaced(), without(a)},
 		"the old one stays away until it is removed":               {replaced(endpoints(b, c, d)), without(a)},
 		"a removal that is due drops its subject first":            {replaced(endpoints(a, b, c, d)), without(a)},
 		"a replacement does not vote yet":                          {edits(world.Learner(d), world.Deleting(a)), all},

@@ -61,19 +61,19 @@ var mutantCases = []testCase{
 
 	// The order of removals.
 	{
-		name: "R6.6 a dead voter goes before a learner whose deletion is older",
+		name: "R6.6 a dead voter is removed before a learner whose deletion is older",
 		world: edits(world.Voter(d), world.Learner(e), world.Deleting(b), world.DeletingSince(e, world.Epoch.Add(-time.Hour)),
 			world.HostDead(b, time.Hour)),
 		want:    removes(b, reason.RemovingDeadMember),
 		refused: lines(removes(e, reason.WaitingForAnotherChange)),
 	},
 	{
-		name:  "R6.6 a learner whose deletion is older goes before a voter that is replaced",
+		name:  "R6.6 a learner whose deletion is older is removed before a voter that is replaced",
 		world: edits(world.Voter(d), world.Learner(e), world.Deleting(a), world.DeletingSince(e, world.Epoch.Add(-time.Hour))),
 		want:  removes(e, reason.RemovingLearnerOfDeletingMachine),
 	},
 	{
-		name:  "R6.6 of two deleted at once the one whose Machine has the first name goes",
+		name:  "R6.6 of two deleted at once the one whose Machine has the first name is removed",
 		world: edits(world.Voter(d, e), world.Deleting(a, b), renamed(a, "machine-z"), renamed(b, "machine-y")),
 		want:  removes(b, reason.RemovingReplacedMember).on("machine-y"),
 	},
@@ -167,7 +167,7 @@ var mutantCases = []testCase{
 		refused: lines(refuses(remove, a, reason.WaitingForBootstrapMemberToGo)),
 	},
 	{
-		name: "R6.5 an orphan learner goes although a Node with another address has its name",
+		name: "R6.5 an orphan learner is removed although a Node with another address has its name",
 		world: edits(world.Learner(d), world.MachineGone(d), world.Node(d, func(n *facts.Node) {
 			n.ControlPlane, n.Addresses, n.PeerAddress = false, []netip.Addr{e.Address()}, e.Address()
 		}), world.Member(d, func(m *facts.Member) { m.AddressClaimed, m.UnclaimedFor = facts.False, 3*time.Minute })),

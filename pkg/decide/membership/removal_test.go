@@ -103,7 +103,7 @@ var deadCases = []testCase{
 		want:  removes(a, reason.RemovingDeadMember),
 	},
 	{
-		name:  "R6.1 a dead voter goes although the hook of its machine was stripped",
+		name:  "R6.1 a dead voter is removed although the hook of its machine was stripped",
 		world: edits(world.Released(a), world.HostDead(a, 5*time.Minute)),
 		want:  removes(a, reason.RemovingDeadMember),
 	},
@@ -119,7 +119,7 @@ var deadCases = []testCase{
 		message: "node-a stays while 2 voters are healthy and quorum is 3",
 	},
 	{
-		name:  "R6.1 a dead voter goes with the last healthy quorum",
+		name:  "R6.1 a dead voter is removed with the last healthy quorum",
 		world: edits(world.Voter(d, e), world.Deleting(a), world.HostDead(a, time.Hour), world.Unhealthy(b, time.Hour)),
 		want:  removes(a, reason.RemovingDeadMember),
 	},
@@ -193,7 +193,7 @@ var replacedCases = []testCase{
 		want:  removes(b, reason.RemovingReplacedMember),
 	},
 	{
-		name:  "R6.2 a voter goes although somebody gave its hook another owner",
+		name:  "R6.2 a voter is removed although somebody gave its hook another owner",
 		world: edits(world.Voter(d), world.Deleting(b), hook(b, facts.HookWrongOwner)),
 		want:  removes(b, reason.RemovingReplacedMember),
 	},
@@ -296,7 +296,7 @@ var replacedCases = []testCase{
 		moves: c,
 	},
 	{
-		name:  "R6.8 a voter goes although its node is gone, when its machine is deleting",
+		name:  "R6.8 a voter is removed although its node is gone, when its machine is deleting",
 		world: edits(world.Voter(d), world.Deleting(b), world.NodeGone(b), leftStatus(b, 2)),
 		want:  removes(b, reason.RemovingReplacedMember),
 	},
@@ -328,7 +328,7 @@ var replacedCases = []testCase{
 		want:  waits(b, reason.WaitingForEndpoints),
 	},
 	{
-		name:  "R6.2 a voter goes when etcd-endpoints names exactly those that remain",
+		name:  "R6.2 a voter is removed when etcd-endpoints names exactly those that remain",
 		world: edits(world.Voter(d), world.Deleting(b), endpoints(a, c, d)),
 		want:  removes(b, reason.RemovingReplacedMember),
 	},
@@ -481,7 +481,7 @@ var orphanCases = []testCase{
 		want:  waits(a, reason.MemberHealthUnknown).without(machine),
 	},
 	{
-		name:  "R6.4 a voter that never started and has neither machine nor node is not healthy, so it goes when its probe fails",
+		name:  "R6.4 a voter that never started and has neither machine nor node is not healthy, so it is removed when its probe fails",
 		world: edits(world.Orphaned(a, time.Hour), world.Unhealthy(a, time.Hour), unstarted(a)),
 		want:  removes(a, reason.RemovingOrphanVoter).without(machine, node).named("NAME-PENDING-192.0.2.10"),
 	},
@@ -559,7 +559,7 @@ var orphanCases = []testCase{
 		message: "node-a has neither Machine nor Node; it is removed after 600 seconds without one",
 	},
 	{
-		name:  "R2.3 without a functional Machine API an unhealthy voter goes after 10 minutes without a node",
+		name:  "R2.3 without a functional Machine API an unhealthy voter is removed after 10 minutes without a node",
 		world: edits(world.Orphaned(a, 10*time.Minute), world.Unhealthy(a, time.Hour), world.NoMachineAPI()),
 		want:  removes(a, reason.RemovingOrphanVoter).without(machine),
 	},
@@ -576,7 +576,7 @@ var orphanCases = []testCase{
 		message: "node-d has neither Machine nor Node; it is removed after 600 seconds without one",
 	},
 	{
-		name:  "R2.3 without a functional Machine API an orphan learner goes after 10 minutes",
+		name:  "R2.3 without a functional Machine API an orphan learner is removed after 10 minutes",
 		world: edits(world.Learner(d), world.Orphaned(d, 10*time.Minute), world.NoMachineAPI()),
 		want:  removes(d, reason.RemovingOrphanLearner).without(machine),
 	},
@@ -628,12 +628,12 @@ var bootstrapCases = []testCase{
 		refused: lines(refuses(remove, a, reason.WaitingForBootstrapMemberToGo)),
 	},
 	{
-		name:  "R15.2 etcd-bootstrap goes when the nodes have three voters",
+		name:  "R15.2 etcd-bootstrap is removed when the nodes have three voters",
 		world: edits(bootstrapMember()),
 		want:  removesBootstrap,
 	},
 	{
-		name:  "R15.2 etcd-bootstrap goes after its host",
+		name:  "R15.2 etcd-bootstrap is removed after its host",
 		world: edits(bootstrapMember(), bootstrapHost(func(m *facts.Member) { m.Health = facts.Unhealthy })),
 		want:  removesBootstrap,
 	},
@@ -698,12 +698,12 @@ var bootstrapCases = []testCase{
 // orderCases are rule R6.6, and the first sentence of rule R6.
 var orderCases = []testCase{
 	{
-		name:  "R6.6 the older deletion goes first",
+		name:  "R6.6 the older deletion is removed first",
 		world: edits(world.Voter(d, e), world.DeletingSince(a, world.Epoch.Add(time.Second)), world.Deleting(b)),
 		want:  removes(b, reason.RemovingReplacedMember),
 	},
 	{
-		name:  "R6.6 of deletions of the same time the first name goes first",
+		name:  "R6.6 of deletions of the same time the first name is removed first",
 		world: edits(world.Voter(d, e), world.Deleting(b, a)),
 		want:  removes(a, reason.RemovingReplacedMember),
 		moves: c,
@@ -747,7 +747,7 @@ var orderCases = []testCase{
 		want: removes(b, reason.RemovingDeadMember),
 	},
 	{
-		name: "R6.6 of two dead voters the one whose failure domain keeps another goes first",
+		name: "R6.6 of two dead voters the one whose failure domain keeps another is removed first",
 		world: edits(world.Voter(d, e), world.Deleting(a, b), world.HostDead(a, time.Hour), world.HostDead(b, time.Hour),
 			zone(a, "east"), zone(b, "west"), zone(e, "west")),
 		want: removes(b, reason.RemovingDeadMember),

@@ -194,7 +194,7 @@ var createCases = []testCase{
 // installCases are rule R8.2: what is asked before a voter's node takes the latest revision.
 var installCases = []testCase{
 	{
-		name:   "R13.5 with all voters healthy each node may take the revision, by name, and the leader goes last",
+		name:   "R13.5 with all voters healthy each node may take the revision, by name, and the leader restarts last",
 		world:  edits(latest(2)),
 		create: allowed(reason.RevisionRepairs),
 		install: permits(
@@ -285,7 +285,7 @@ var installCases = []testCase{
 		step:    nothing(reason.HostedVoterUnknown).holding(b),
 	},
 	{
-		name:   "R8.2 a node whose own voter is down goes first, whatever the names",
+		name:   "R8.2 a node whose own voter is down restarts first, whatever the names",
 		world:  edits(latest(2), world.Unhealthy(c, time.Second), podNotReady(c)),
 		create: allowed(reason.RevisionRepairs),
 		install: permits(
@@ -297,7 +297,7 @@ var installCases = []testCase{
 		step:   closes(c),
 	},
 	{
-		name:   "I15 a voter that does not answer goes before those that do, also if nothing else says that it is down",
+		name:   "I15 a voter that does not answer restarts before those that do, also if nothing else says that it is down",
 		world:  edits(world.Voter(d, e), latest(2, a), world.Unhealthy(e, time.Second)),
 		create: allowed(reason.RevisionRepairs),
 		install: permits(
@@ -804,7 +804,7 @@ var topologyCases = []testCase{
 		step:   nothing(reason.RevisionsCurrent),
 	},
 	{
-		name:    "R8.2 of two nodes the healthy one waits, the down one goes",
+		name:    "R8.2 of two nodes the healthy one waits, the down one restarts",
 		world:   edits(gone(c), twoNodes(), latest(2), world.Unhealthy(b, time.Second), podNotReady(b)),
 		create:  allowed(reason.RevisionRepairs),
 		install: permits(refusedOn(a, reason.WaitingForAllVoters, 1, 2), allowedOn(b, reason.VoterIsDownAnyway)),

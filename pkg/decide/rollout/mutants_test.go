@@ -63,7 +63,7 @@ var mutantCases = []testCase{
 		stable: facts.False,
 	},
 	{
-		name:   "R8.2 with a single replica the leader goes last as well",
+		name:   "R8.2 with a single replica the leader restarts last as well",
 		world:  edits(topology(facts.SingleReplica), world.MachineGone(c), forgotten(c), latest(2, b)),
 		create: allowed(reason.SingleReplicaRollout),
 		install: permits(
