@@ -38,7 +38,7 @@ func (r *restoring) saveOwn(ctx context.Context) error {
 		}, "--force-new-cluster")
 	}
 	if err != nil {
-		return fmt.Errorf("read the data of this host (if only their log is damaged, cluster-backup.sh makes a backup of them that can be restored): %w", err)
+		return fmt.Errorf("read the data of this host (it must have been a voter; if only their log is damaged, cluster-backup.sh makes a backup of them that can be restored): %w", err)
 	}
 	return os.RemoveAll(data)
 }

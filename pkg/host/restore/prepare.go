@@ -85,6 +85,8 @@ func (r *restoring) serve(ctx context.Context, data string, while func(ctx conte
 	return try.Run(ctx, try.Config{
 		Command: append([]string{
 			r.program("etcd"), "--logger=zap", "--log-level=warn", "--quota-backend-bytes=" + strconv.Itoa(64<<30),
+			// As in the pod. etcd refuses data that have more learners.
+			"--max-learners=8",
 			"--client-cert-auth", "--trusted-ca-file=" + r.TLS.Authorities, "--cert-file=" + r.TLS.Certificate, "--key-file=" + r.TLS.Key,
 			"--peer-client-cert-auth", "--peer-trusted-ca-file=" + r.TLS.Authorities, "--peer-cert-file=" + r.TLS.Certificate, "--peer-key-file=" + r.TLS.Key,
 		}, flags...),

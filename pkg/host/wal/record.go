@@ -16,11 +16,10 @@ const (
 	recordEntry
 	recordState
 	recordChecksum
-	recordSnapshot
 )
 
 const (
-	// Each record begins with its length; the highest byte says how many bytes were added to fill eight.
+	// Each record begins with its length; the highest byte says how many bytes pad it to a multiple of eight.
 	lengthBytes = 8
 	padBits     = 56
 	padded      = 0x80
@@ -33,23 +32,23 @@ var (
 	errDamaged = errors.New("a record is damaged")
 )
 
-// message is a protobuf message with up to four fields, of which one holds bytes.
+// message is a protobuf message whose last field may hold bytes. The others are numbers, by their field number.
 type message struct {
-	numbers [5]uint64
+	numbers [4]uint64
 	bytes   []byte
 }
 
-func parse(data []byte) (m message, err error) {
+func parse(data []byte, bytesField protowire.Number) (m message, err error) {
 	for len(data) > 0 {
 		field, wire, n := protowire.ConsumeTag(data)
-		if n < 0 || int(field) >= len(m.numbers) {
+		if n < 0 {
 			return m, errDamaged
 		}
 		data = data[n:]
-		switch wire {
-		case protowire.VarintType:
+		switch {
+		case field < bytesField && wire == protowire.VarintType:
 			m.numbers[field], n = protowire.ConsumeVarint(data)
-		case protowire.BytesType:
+		case field == bytesField && wire == protowire.BytesType:
 			m.bytes, n = protowire.ConsumeBytes(data)
 		default:
 			n = -1
@@ -78,25 +77,28 @@ type file struct {
 	checksum uint32
 }
 
-// next returns a record whose checksum holds. It returns io.EOF after the last one, also where a crash left one half written.
+// next returns the next record, and checks its data. It returns io.EOF after the last one, also where a crash left one half written.
 func (f *file) next() (kind uint64, data []byte, err error) {
 	begin := f.end + lengthBytes
 	if begin > len(f.content) {
 		return 0, nil, io.EOF
 	}
 	length := binary.LittleEndian.Uint64(f.content[f.end:])
-	size, pad := length&(1<<padBits-1), length>>padBits%lengthBytes
+	size, pad := length&(1<<padBits-1), uint64(0)
+	if length>>padBits&padded != 0 {
+		pad = length >> padBits % lengthBytes
+	}
 	if size == 0 || size+pad > uint64(len(f.content)-begin) {
 		return 0, nil, io.EOF
 	}
 	end := begin + int(size+pad)
-	record, err := parse(f.content[begin : begin+int(size)])
+	record, err := parse(f.content[begin:begin+int(size)], 3)
 	kind, sum := record.numbers[1], uint32(record.numbers[2])
 	if err == nil && (kind == recordChecksum || crc32.Update(f.checksum, castagnoli, record.bytes) == sum) {
 		f.end, f.checksum = end, sum
 		return kind, record.bytes, nil
 	}
-	// The file is made of zeros, and a crash leaves them in the sectors that were not written.
+	// etcd fills a new file with zeros. A crash leaves them in the sectors that were not written.
 	for at := begin; at < end; at += sector - at%sector {
 		if !slices.ContainsFunc(f.content[at:min(end, at+sector-at%sector)], func(b byte) bool { return b != 0 }) {
 			return 0, nil, io.EOF

@@ -50,13 +50,13 @@ func IDs(path string) (ids pb.Metadata, err error) {
 	return ids, nil
 }
 
-// CommitAll marks the entries of a log as committed, as the member would if it won an election. No etcd may run on the directory.
+// CommitAll raises the commit index of a log to its last entry, as the member would if it won an election. No etcd may run on the directory.
 //
-// etcd --force-new-cluster drops the entries that lack this mark. But a member acknowledges an entry before it learns that a quorum
-// has it, and writes the mark later still. The last writes that clients saw succeed are among those entries.
+// etcd --force-new-cluster drops the entries after the commit index. But that index lags on the disk: the last writes that clients
+// saw succeed are among those entries.
 func CommitAll(directory string) error {
 	paths, err := Files(directory)
-	if err != nil || len(paths) == 0 {
+	if err != nil {
 		return err
 	}
 	var l log
@@ -70,10 +70,17 @@ func CommitAll(directory string) error {
 			return fmt.Errorf("read %s of etcd's log: %w", filepath.Base(path), err)
 		}
 	}
-	last := l.lastToCommit()
-	if last.index <= l.commit {
+	if len(l.tail) == 0 {
 		return nil
 	}
+	for _, e := range l.tail {
+		if e.removes == l.member {
+			// etcd would shut down at this entry. An empty one takes its place.
+			e.data = encode(entryNormal, e.term, e.index)
+		}
+		f.add(recordEntry, e.data)
+	}
+	last := l.tail[len(l.tail)-1]
 	f.add(recordState, encode(max(l.term, last.term), l.vote, last.index))
 	return os.WriteFile(paths[len(paths)-1], f.content, 0o600)
 }
@@ -82,17 +89,19 @@ func CommitAll(directory string) error {
 type log struct {
 	member             uint64
 	term, vote, commit uint64
-	entries            []entry
+	// tail are the entries after the commit index.
+	tail []entry
 }
 
 type entry struct {
 	term, index uint64
 	// removes is the id of the member that the entry removes, or 0.
 	removes uint64
+	data    []byte
 }
 
-// The type of an entry that changes the members, and the type of the change that removes one.
-const entryChange, changeRemove = 1, 1
+// The types of entries, and the type of the change of members that removes one.
+const entryNormal, entryChange, changeRemove = 0, 1, 1
 
 func (l *log) read(f *file) error {
 	for {
@@ -109,41 +118,26 @@ func (l *log) read(f *file) error {
 	}
 }
 
-func (l *log) take(kind uint64, data []byte) error {
-	m, err := parse(data)
-	switch n := m.numbers; kind {
+func (l *log) take(kind uint64, data []byte) (err error) {
+	var m message
+	switch kind {
 	case recordMetadata:
-		l.member = n[1]
+		m, err = parse(data, 3)
+		l.member = m.numbers[1]
 	case recordState:
-		l.term, l.vote, l.commit = n[1], n[2], n[3]
+		m, err = parse(data, 4)
+		l.term, l.vote, l.commit = m.numbers[1], m.numbers[2], m.numbers[3]
+		l.tail = slices.DeleteFunc(l.tail, func(e entry) bool { return e.index <= l.commit })
 	case recordEntry:
-		e := entry{term: n[2], index: n[3]}
-		if n[1] == entryChange {
-			if change, err := parse(m.bytes); err == nil && change.numbers[2] == changeRemove {
+		m, err = parse(data, 4)
+		e := entry{term: m.numbers[2], index: m.numbers[3], data: data}
+		if m.numbers[1] == entryChange {
+			if change, err := parse(m.bytes, 4); err == nil && change.numbers[2] == changeRemove {
 				e.removes = change.numbers[3]
 			}
 		}
 		// A new leader replaces entries by writing their index again.
-		for len(l.entries) > 0 && l.entries[len(l.entries)-1].index >= e.index {
-			l.entries = l.entries[:len(l.entries)-1]
-		}
-		l.entries = append(l.entries, e)
-	case recordSnapshot:
-		// A snapshot that is not of this log came from a leader, and replaces it.
-		if !slices.ContainsFunc(l.entries, func(e entry) bool { return e.index == n[1] && e.term == n[2] }) {
-			l.entries = nil
-		}
+		l.tail = append(slices.DeleteFunc(l.tail, func(old entry) bool { return old.index >= e.index }), e)
 	}
 	return err
-}
-
-// lastToCommit stops before an entry that removes the member itself: etcd would end there.
-func (l *log) lastToCommit() (last entry) {
-	for _, e := range l.entries {
-		if e.index > l.commit && e.removes == l.member {
-			break
-		}
-		last = e
-	}
-	return last
 }

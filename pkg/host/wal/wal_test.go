@@ -23,15 +23,14 @@ func withBytes(head, data []byte) []byte {
 }
 
 func put(term, index uint64) record {
-	return record{recordEntry, withBytes(encode(0, term, index), bytes.Repeat([]byte{1}, 3*sector))}
+	return record{recordEntry, withBytes(encode(entryNormal, term, index), bytes.Repeat([]byte{1}, 3*sector))}
 }
 
 func remove(term, index, member uint64) record {
 	return record{recordEntry, withBytes(encode(entryChange, term, index), encode(99, changeRemove, member))}
 }
 
-func state(term, commit uint64) record   { return record{recordState, encode(term, other, commit)} }
-func snapshot(term, index uint64) record { return record{recordSnapshot, encode(index, term)} }
+func state(term, commit uint64) record { return record{recordState, encode(term, other, commit)} }
 
 // write makes a log with one file for each list of records. crash changes the last file, whose records end at end.
 func write(t *testing.T, files [][]record, crash func(content []byte, end int) []byte) (directory, last string) {
@@ -61,9 +60,23 @@ func write(t *testing.T, files [][]record, crash func(content []byte, end int) [
 	return directory, last
 }
 
+// setUnusedPadding gives a length of padding to the records that have none.
+func setUnusedPadding(content []byte, end int) []byte {
+	for f := (file{content: bytes.Clone(content)}); f.end < end; _, _, _ = f.next() {
+		if highest := &content[f.end+lengthBytes-1]; *highest == 0 {
+			*highest = 1
+		}
+	}
+	return content
+}
+
 // R17.5. test/integration/etcd shows that etcd reads what is written here.
 func TestAllThatAMemberMayHaveAcknowledgedIsCommitted(t *testing.T) {
 	three := []record{put(1, 1), state(1, 1), put(1, 2), put(1, 3)}
+	ofEachLength := []record{state(1, 0)}
+	for i := range uint64(lengthBytes) {
+		ofEachLength = append(ofEachLength, record{recordEntry, withBytes(encode(entryNormal, 1, i+1), make([]byte, i))})
+	}
 	for name, test := range map[string]struct {
 		files        [][]record
 		crash        func(content []byte, end int) []byte
@@ -74,11 +87,9 @@ func TestAllThatAMemberMayHaveAcknowledgedIsCommitted(t *testing.T) {
 		"a new leader replaced entries":   {[][]record{three, {put(2, 2), state(2, 1)}}, nil, 2, 2},
 		"the new term is not written yet": {[][]record{three, {put(2, 4)}}, nil, 2, 4},
 		"it stood for election since":     {[][]record{three, {state(5, 1)}}, nil, 5, 3},
-		"a snapshot of its own":           {[][]record{three, {snapshot(1, 1)}}, nil, 1, 3},
-		"a leader's snapshot replaced it": {[][]record{three, {snapshot(2, 2), state(2, 2)}}, nil, 2, 2},
-		"another member is removed":       {[][]record{three, {remove(1, 4, other), put(1, 5)}}, nil, 1, 5},
-		"the member itself is removed":    {[][]record{three, {remove(1, 4, self), put(1, 5)}}, nil, 1, 3},
+		"a leader's snapshot replaced it": {[][]record{three, {state(2, 9)}}, nil, 2, 9},
 		"the file ends in an entry":       {[][]record{three}, func(c []byte, end int) []byte { return c[:end-100] }, 1, 2},
+		"bits that etcd ignores":          {[][]record{ofEachLength}, setUnusedPadding, 1, lengthBytes},
 		"a sector was not written": {[][]record{three}, func(c []byte, end int) []byte {
 			clear(c[(end/sector-1)*sector:][:sector])
 			return c
@@ -98,6 +109,24 @@ func TestAllThatAMemberMayHaveAcknowledgedIsCommitted(t *testing.T) {
 				t.Errorf("term %d, vote %d, commit %d; want %d, %d, %d", l.term, l.vote, l.commit, test.term, other, test.commit)
 			}
 		})
+	}
+}
+
+func TestAMemberDoesNotCommitItsOwnRemoval(t *testing.T) {
+	directory, last := write(t, [][]record{{state(1, 0), remove(1, 1, other), remove(1, 2, self), put(1, 3)}}, nil)
+	if err := CommitAll(directory); err != nil {
+		t.Fatal(err)
+	}
+	content, err := os.ReadFile(last)
+	var l log
+	for f := (file{content: content}); err == nil; {
+		var r record
+		if r.kind, r.data, err = f.next(); r.kind == recordEntry {
+			err = l.take(r.kind, r.data)
+		}
+	}
+	if len(l.tail) != 3 || l.tail[0].removes != other || l.tail[1].removes != 0 || !bytes.Equal(l.tail[2].data, put(1, 3).data) {
+		t.Errorf("the entries are %v", l.tail)
 	}
 }
 

@@ -407,6 +407,29 @@ func TestARestoreWithoutABackupKeepsTheLastWriteBeforeACrash(t *testing.T) {
 	}
 }
 
+// R17.5
+func TestLearnersDoNotPreventARestoreWithoutABackup(t *testing.T) {
+	c := startAsPods(t, 1)
+	h := c.hosts[0]
+	var lost []string
+	for range 2 {
+		learner := c.addHost(t)
+		c.add(t, learner)
+		lost = append(lost, learner.address.String())
+	}
+	c.put(t, h, 0, 10)
+	id := c.id(t)
+	c.disable(t, h, id)
+	config := c.restoreOn(t, h, "")
+	config.Lost = lost
+	if err := restore.Run(t.Context(), config); err != nil {
+		t.Fatal(err)
+	}
+	if count, _ := c.countAt(t, h); count != 10 {
+		t.Errorf("%d keys, want 10", count)
+	}
+}
+
 // T9
 func TestTwoOfFiveVotersGoOnAloneOnlyOnceTheOthersAreNamedAsLost(t *testing.T) {
 	c := startAsPods(t, 5)
