@@ -49,8 +49,8 @@ steps:
       sleep 5
       etcdctl compact "$$revision" --physical --command-timeout 3m
     within: 5m
-# A large compaction stalls all members as well.
-- wait: {until: healthyVoters >= 2, within: 10s}
+# A large compaction stalls all members as well, and a probe that it stalled is reported a moment later.
+- sleep: {for: 3s}
 - assert: {name: one member is away at a time, that: healthyVoters >= 2}
 - assert: {name: the operator does not say that it is Progressing, that: 'operator("Progressing").status != "True"'}
 - run:
