@@ -418,6 +418,8 @@ func TestLearnersDoNotPreventARestoreWithoutABackup(t *testing.T) {
 		lost = append(lost, learner.address.String())
 	}
 	c.put(t, h, 0, 10)
+	// etcd counts the learners in its database, and a backup makes it write them there.
+	c.backUp(t, h)
 	id := c.id(t)
 	c.disable(t, h, id)
 	config := c.restoreOn(t, h, "")
