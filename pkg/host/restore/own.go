@@ -31,14 +31,14 @@ func (r *restoring) saveOwn(ctx context.Context) error {
 	if err := os.CopyFS(filepath.Join(data, "member"), os.DirFS(filepath.Join(r.DataDirectory, "member"))); err != nil {
 		return fmt.Errorf("copy the data of this host: %w", err)
 	}
-	err := wal.CommitAll(data)
+	err := wal.GoOnAlone(data)
 	if err == nil {
 		err = r.serve(ctx, data, func(ctx context.Context, endpoint string) error {
 			return write(filepath.Join(r.Backup, "snapshot_own.db"), func(to io.Writer) error { return r.client.Snapshot(ctx, endpoint, to) })
 		}, "--force-new-cluster")
 	}
 	if err != nil {
-		return fmt.Errorf("read the data of this host (it must have been a voter; if only their log is damaged, cluster-backup.sh makes a backup of them that can be restored): %w", err)
+		return fmt.Errorf("read the data of this host (if only their log is damaged, cluster-backup.sh makes a backup of them that can be restored): %w", err)
 	}
 	return os.RemoveAll(data)
 }

@@ -69,6 +69,11 @@ func encode(numbers ...uint64) (data []byte) {
 	return data
 }
 
+// encodeWith returns a message of the numbers, with bytes in the field after them.
+func encodeWith(bytes []byte, numbers ...uint64) []byte {
+	return protowire.AppendBytes(protowire.AppendTag(encode(numbers...), protowire.Number(len(numbers)+1), protowire.BytesType), bytes)
+}
+
 // file is one file of the log, read from its beginning.
 type file struct {
 	content []byte
@@ -110,7 +115,7 @@ func (f *file) next() (kind uint64, data []byte, err error) {
 // add puts a record after those that were read, in the place of whatever follows them.
 func (f *file) add(kind uint64, data []byte) {
 	f.checksum = crc32.Update(f.checksum, castagnoli, data)
-	record := protowire.AppendBytes(protowire.AppendTag(encode(kind, uint64(f.checksum)), 3, protowire.BytesType), data)
+	record := encodeWith(data, kind, uint64(f.checksum))
 	length, pad := uint64(len(record)), -len(record)&(lengthBytes-1)
 	if pad > 0 {
 		length |= uint64(padded|pad) << padBits

@@ -50,13 +50,15 @@ func IDs(path string) (ids pb.Metadata, err error) {
 	return ids, nil
 }
 
-// CommitAll raises the commit index of a log to its last entry, as the member would if it won an election. No etcd may run on the directory.
+// GoOnAlone prepares a log for etcd --force-new-cluster. No etcd may run on the directory.
 //
-// etcd --force-new-cluster drops the entries after the commit index. But that index lags on the disk: the last writes that clients
-// saw succeed are among those entries.
-func CommitAll(directory string) error {
+// It commits all entries, as the member would if it won an election. etcd would drop those after the commit index. But that index
+// lags on the disk: the last writes that clients saw succeed are among those entries.
+//
+// It also keeps the member in the cluster, and makes it a voter. Otherwise etcd would not start.
+func GoOnAlone(directory string) error {
 	paths, err := Files(directory)
-	if err != nil {
+	if err != nil || len(paths) == 0 {
 		return err
 	}
 	var l log
@@ -70,18 +72,17 @@ func CommitAll(directory string) error {
 			return fmt.Errorf("read %s of etcd's log: %w", filepath.Base(path), err)
 		}
 	}
-	if len(l.tail) == 0 {
-		return nil
-	}
 	for _, e := range l.tail {
 		if e.removes == l.member {
-			// etcd would shut down at this entry. An empty one takes its place.
 			e.data = encode(entryNormal, e.term, e.index)
 		}
 		f.add(recordEntry, e.data)
+		l.term, l.commit = max(l.term, e.term), e.index
 	}
-	last := l.tail[len(l.tail)-1]
-	f.add(recordState, encode(max(l.term, last.term), l.vote, last.index))
+	// etcd ignores the promotion of a voter.
+	promotion := encodeWith(fmt.Appendf(nil, `{"id":%d,"isPromote":true}`, l.member), 0, changeAdd, l.member)
+	f.add(recordEntry, encodeWith(promotion, entryChange, l.term, l.commit+1))
+	f.add(recordState, encode(l.term, l.vote, l.commit+1))
 	return os.WriteFile(paths[len(paths)-1], f.content, 0o600)
 }
 
@@ -100,8 +101,11 @@ type entry struct {
 	data    []byte
 }
 
-// The types of entries, and the type of the change of members that removes one.
-const entryNormal, entryChange, changeRemove = 0, 1, 1
+// The types of entries, and of changes of the members.
+const (
+	entryNormal, entryChange = 0, 1
+	changeAdd, changeRemove  = 0, 1
+)
 
 func (l *log) read(f *file) error {
 	for {

@@ -7,8 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-
-	"google.golang.org/protobuf/encoding/protowire"
 )
 
 const self, other = 7, 8
@@ -18,16 +16,12 @@ type record struct {
 	data []byte
 }
 
-func withBytes(head, data []byte) []byte {
-	return protowire.AppendBytes(protowire.AppendTag(head, 4, protowire.BytesType), data)
-}
-
 func put(term, index uint64) record {
-	return record{recordEntry, withBytes(encode(entryNormal, term, index), bytes.Repeat([]byte{1}, 3*sector))}
+	return record{recordEntry, encodeWith(bytes.Repeat([]byte{1}, 3*sector), entryNormal, term, index)}
 }
 
 func remove(term, index, member uint64) record {
-	return record{recordEntry, withBytes(encode(entryChange, term, index), encode(99, changeRemove, member))}
+	return record{recordEntry, encodeWith(encode(99, changeRemove, member), entryChange, term, index)}
 }
 
 func state(term, commit uint64) record { return record{recordState, encode(term, other, commit)} }
@@ -75,12 +69,12 @@ func TestAllThatAMemberMayHaveAcknowledgedIsCommitted(t *testing.T) {
 	three := []record{put(1, 1), state(1, 1), put(1, 2), put(1, 3)}
 	ofEachLength := []record{state(1, 0)}
 	for i := range uint64(lengthBytes) {
-		ofEachLength = append(ofEachLength, record{recordEntry, withBytes(encode(entryNormal, 1, i+1), make([]byte, i))})
+		ofEachLength = append(ofEachLength, record{recordEntry, encodeWith(make([]byte, i), entryNormal, 1, i+1)})
 	}
 	for name, test := range map[string]struct {
-		files        [][]record
-		crash        func(content []byte, end int) []byte
-		term, commit uint64
+		files      [][]record
+		crash      func(content []byte, end int) []byte
+		term, last uint64
 	}{
 		"entries without the mark":        {[][]record{three}, nil, 1, 3},
 		"a new file has no entry yet":     {[][]record{three, {state(1, 1)}}, nil, 1, 3},
@@ -97,7 +91,7 @@ func TestAllThatAMemberMayHaveAcknowledgedIsCommitted(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			directory, last := write(t, test.files, test.crash)
-			if err := CommitAll(directory); err != nil {
+			if err := GoOnAlone(directory); err != nil {
 				t.Fatal(err)
 			}
 			content, err := os.ReadFile(last)
@@ -105,8 +99,9 @@ func TestAllThatAMemberMayHaveAcknowledgedIsCommitted(t *testing.T) {
 			if err := errors.Join(err, l.read(&file{content: content})); err != nil {
 				t.Fatal(err)
 			}
-			if l.term != test.term || l.vote != other || l.commit != test.commit {
-				t.Errorf("term %d, vote %d, commit %d; want %d, %d, %d", l.term, l.vote, l.commit, test.term, other, test.commit)
+			// The promotion follows the last entry.
+			if l.term != test.term || l.vote != other || l.commit != test.last+1 {
+				t.Errorf("term %d, vote %d, commit %d; want %d, %d, %d", l.term, l.vote, l.commit, test.term, other, test.last+1)
 			}
 		})
 	}
@@ -114,7 +109,7 @@ func TestAllThatAMemberMayHaveAcknowledgedIsCommitted(t *testing.T) {
 
 func TestAMemberDoesNotCommitItsOwnRemoval(t *testing.T) {
 	directory, last := write(t, [][]record{{state(1, 0), remove(1, 1, other), remove(1, 2, self), put(1, 3)}}, nil)
-	if err := CommitAll(directory); err != nil {
+	if err := GoOnAlone(directory); err != nil {
 		t.Fatal(err)
 	}
 	content, err := os.ReadFile(last)
@@ -125,7 +120,7 @@ func TestAMemberDoesNotCommitItsOwnRemoval(t *testing.T) {
 			err = l.take(r.kind, r.data)
 		}
 	}
-	if len(l.tail) != 3 || l.tail[0].removes != other || l.tail[1].removes != 0 || !bytes.Equal(l.tail[2].data, put(1, 3).data) {
+	if len(l.tail) != 4 || l.tail[0].removes != other || l.tail[1].removes != 0 || !bytes.Equal(l.tail[2].data, put(1, 3).data) {
 		t.Errorf("the entries are %v", l.tail)
 	}
 }
@@ -138,7 +133,7 @@ func TestADamagedLogIsLeftAsItIs(t *testing.T) {
 		before = c
 		return c
 	})
-	if err := CommitAll(directory); !errors.Is(err, errDamaged) {
+	if err := GoOnAlone(directory); !errors.Is(err, errDamaged) {
 		t.Errorf("got %v", err)
 	}
 	if after, err := os.ReadFile(last); err != nil || !bytes.Equal(before, after) {

@@ -432,6 +432,27 @@ func TestLearnersDoNotPreventARestoreWithoutABackup(t *testing.T) {
 	}
 }
 
+// R17.5. The command names the host with the latest data, and that may be a learner's.
+func TestTheDataOfALearnerAreRestoredWithoutABackup(t *testing.T) {
+	c := startAsPods(t, 2)
+	voter, learner := c.hosts[0], c.hosts[1]
+	c.put(t, voter, 0, 10)
+	c.remove(t, learner)
+	learner.process.Kill()
+	c.add(t, learner)
+	c.startMember(t, learner, c.id(t))
+	c.serves(t, learner)
+	config := c.restoreOn(t, learner, "")
+	config.Lost = []string{voter.address.String()}
+	voter.process.Kill()
+	if err := restore.Run(t.Context(), config); err != nil {
+		t.Fatal(err)
+	}
+	if count, _ := c.countAt(t, learner); count != 10 {
+		t.Errorf("%d keys, want 10", count)
+	}
+}
+
 // T9
 func TestTwoOfFiveVotersGoOnAloneOnlyOnceTheOthersAreNamedAsLost(t *testing.T) {
 	c := startAsPods(t, 5)
