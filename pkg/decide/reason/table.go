@@ -406,7 +406,7 @@ var Entries = []Entry{
 		Unblock: "delete objects that nobody needs, such as ConfigMaps and Secrets; that is still possible, and etcd accepts writes again a few minutes later", DegradedAfter: AtOnce},
 	{Reason: MemberCorrupt, Rule: R10_1, Group: "Membership: what is done",
 		Message: "{subject} has alarm CORRUPT and does not count as healthy",
-		Unblock: "remove it with etcdctl member remove once every other voter is healthy, then disarm the alarm: it joins anew with the data of the others", DegradedAfter: AtOnce},
+		Unblock: "remove it with etcdctl member remove once every other voter is healthy, then disarm the alarm; the member joins anew with the data of the others", DegradedAfter: AtOnce},
 	{Reason: WaitingForAnotherChange, Rule: R6, Group: "Membership: what is done",
 		Message: "{subject} waits for the change of {other}",
 		Unblock: "nothing: one membership change at a time"},
