@@ -539,6 +539,13 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 			w.rollOut("mb")
 			w.change(5*second, 20*second, func(f *facts.Facts) { f.Members[2].Healthy = false })
 		}, leaves, Broken, "mb at 12.0 s, with 1 others of 3 voters"},
+		"two voters that are restarted at once, so that nobody lists members meanwhile": {nil, func(w *world) {
+			w.rollOut("mb", "mc")
+			w.change(11*second, 15*second, func(f *facts.Facts) {
+				f.MembersProblem = "no member answered"
+				f.Processes = slices.DeleteFunc(slices.Clone(f.Processes), func(p facts.Process) bool { return p.Member != "ma" })
+			})
+		}, leaves, Broken, "with 1 others of 3 voters"},
 		"processes that nobody saw": {nil, func(w *world) {
 			w.change(0, time.Hour, func(f *facts.Facts) { f.Processes = nil })
 		}, restarted, NotProven, "no process of etcd was seen"},

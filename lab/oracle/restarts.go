@@ -20,6 +20,8 @@ type restart struct {
 	voter facts.Member
 	// sample is the first one with it.
 	sample facts.Facts
+	// since is when members were last seen before that.
+	since time.Duration
 }
 
 func (r restart) String() string { return r.voter.Name + " at " + seconds(r.sample.At) }
@@ -27,6 +29,7 @@ func (r restart) String() string { return r.voter.Name + " at " + seconds(r.samp
 // findRestarts counts the processes of etcd as well.
 func (j *judge) findRestarts() (restarts []restart, processes int) {
 	running, seen := map[string]facts.Process{}, map[facts.Process]bool{}
+	var since time.Duration
 	for _, f := range j.fresh(false) {
 		for _, m := range f.Members {
 			now, before := f.Process(m.Name), running[m.Name]
@@ -35,9 +38,10 @@ func (j *judge) findRestarts() (restarts []restart, processes int) {
 			}
 			seen[now], running[m.Name] = true, now
 			if before.PID != 0 && before != now && m.Voter {
-				restarts = append(restarts, restart{m, f})
+				restarts = append(restarts, restart{m, f, since})
 			}
 		}
+		since = f.At
 	}
 	return restarts, len(seen)
 }
@@ -91,11 +95,19 @@ func (j *judge) firstRevision() int {
 func (j *judge) othersAlive(r restart) int {
 	alive := 0
 	for _, other := range r.sample.Members {
-		if other.Voter && other.ID != r.voter.ID && (other.Healthy || j.touched(other.Name, r.sample.At)) {
+		if other.Voter && other.ID != r.voter.ID && (other.Healthy && !j.endedWith(r, other.Name) || j.touched(other.Name, r.sample.At)) {
 			alive++
 		}
 	}
 	return alive
+}
+
+// endedWith reports whether another member had no process while the restarted one had none. If both are
+// needed for quorum, nobody lists members until they are back, and healthy.
+func (j *judge) endedWith(r restart, other string) bool {
+	return slices.ContainsFunc(j.Facts, func(f facts.Facts) bool {
+		return r.since < f.At && f.At < r.sample.At && f.Process(r.voter.Name).PID == 0 && f.Process(other).PID == 0
+	})
 }
 
 // revisions: each costs every member a restart.
