@@ -2,6 +2,7 @@ package oracle
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -294,7 +295,7 @@ func (p *passJudge) promotesUnfit() string {
 	if d.Action == history.AddLearner {
 		for _, m := range p.Snapshot.Members {
 			if m.Learner || !m.Started {
-				return fmt.Sprintf("%s is added beside %s, which has no vote yet", d.Target, m.Name)
+				return fmt.Sprintf("%s is added beside %s, which has no vote yet", d.Target, cmp.Or(m.Name, strings.Join(m.PeerAddresses, " ")))
 			}
 		}
 	}

@@ -109,7 +109,7 @@
   changes:
   - function: pkg/decide/certificates.draft.trustsNewest
     begin: return true
-  breaks: no member answered
+  breaks: one member is away at a time
 - scenario: replace-created-first
   rule: R6.2
   about: a voter that is too many is removed although nobody deletes its Machine
@@ -127,7 +127,8 @@
   changes:
   - function: pkg/decide/membership.draft.membersBearAdd
     begin: &nobody "p = &draft{View: &facts.View{}}"
-  breaks: there is one learner at a time [R5.1]
+  # etcd itself refuses the second learner until the first has started.
+  breaks: which has no vote yet
 - scenario: dead-host
   rule: R6.1
   about: a dead member waits for its replacement, which cannot join beside it
