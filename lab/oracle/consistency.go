@@ -36,6 +36,10 @@ func (j *judge) load() {
 		}
 		j.unproven(linear, "", why)
 		j.unproven(lost, "", why)
+		if len(j.Operations) > 0 && j.Load.To > 0 {
+			// A cluster that stopped for good lets nobody read back.
+			j.writeGaps()
+		}
 		return
 	}
 	j.linearizable(linear)

@@ -426,7 +426,8 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		"no acknowledged write for six seconds": {nil, func(w *world) {
 			w.Operations = slices.DeleteFunc(w.Operations, func(o history.Operation) bool { return o.Call > 10*second && o.Call < 16*second })
 		}, goOn, Broken, "6.00 s, from 10.0 s on"},
-		"writes that end before the load does": {nil, func(w *world) { w.Load.To += 6 * second }, goOn, Broken, "longest time"},
+		"writes that end before the load does":                   {nil, func(w *world) { w.Load.To += 6 * second }, goOn, Broken, "longest time"},
+		"writes that end for good, so that nothing is read back": {nil, func(w *world) { w.Load.To, w.Finals = w.Load.To+6*second, nil }, goOn, Broken, "longest time"},
 		"half the load": {nil, func(w *world) {
 			w.Operations = slices.DeleteFunc(w.Operations, func(o history.Operation) bool { return o.Call/(5*time.Millisecond)%2 == 0 })
 		}, strong, NotProven, "100 acknowledged writes per second"},

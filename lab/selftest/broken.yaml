@@ -109,7 +109,7 @@
   changes:
   - function: pkg/decide/certificates.draft.trustsNewest
     begin: return true
-  breaks: one member is away at a time
+  breaks: writes go on
 - scenario: replace-created-first
   rule: R6.2
   about: a voter that is too many is removed although nobody deletes its Machine
