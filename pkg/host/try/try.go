@@ -175,6 +175,8 @@ func reasonIn(output []byte) string {
 		switch err := json.Unmarshal([]byte(line), &entry); {
 		case err != nil && plain == "":
 			plain = strings.TrimSpace(line)
+		case strings.HasPrefix(entry.Msg, "Validation on configuration change"):
+			// etcd goes on after that. A restore causes it, by promoting a member that may be a voter already.
 		case err == nil && (entry.Error != "" || entry.Level == "fatal"):
 			failed = strings.TrimSpace(entry.Msg + ": " + entry.Error + entry.Variable)
 		}
