@@ -90,3 +90,12 @@ func TestAnEtcdThatMustNotFollowIsNotStarted(t *testing.T) {
 		}
 	}
 }
+
+func TestAnIgnoredPromotionIsNotWhyEtcdEnded(t *testing.T) {
+	const output = `{"level":"error","msg":"Validation on configuration change failed","error":"can only promote a learner member"}
+panic: page 7 is damaged
+`
+	if got := reasonIn([]byte(output)); got != "panic: page 7 is damaged" {
+		t.Errorf("got %q", got)
+	}
+}
