@@ -99,10 +99,8 @@ var (
 
 // finding puts a finding into a sentence, with what is known besides.
 func (b *builder) finding(f reason.Finding) Finding {
-	message, subject := f.Message(), b.labelled(f.Subject)
+	message := f.Message()
 	switch {
-	case f.Reason == reason.MemberHealthUnknown && subject != nil && subject.Corrupt.Holds() && subject.CountsAs() == facts.Unhealthy:
-		message = f.Subject + " has alarm CORRUPT: it is unhealthy, but not known to be dead"
 	case b.unstarted(f):
 		message = f.Subject + " has not started: it counts neither as healthy nor as dead"
 	case f.Reason == reason.WaitingForAPIServer:
@@ -347,9 +345,6 @@ func (b *builder) careful(f reason.Finding) string {
 		return b.quorum.Unblock
 	case member == nil || member.IsHealthy():
 		return remedy
-	}
-	if f.Reason == reason.MemberCorrupt && (member.Machine == nil || member.Leaves()) {
-		remedy, _, _ = strings.Cut(remedy, ", then delete")
 	}
 	remedy = ofLostHost(member, remedy)
 	if first := b.underWork(member.NodeName); first != "" {

@@ -180,7 +180,7 @@ var deadCases = []testCase{
 	{
 		name:   "R10.1 a voter that answers with alarm CORRUPT is not known to be dead",
 		world:  edits(world.Deleting(a), corrupt(a)),
-		want:   waits(a, reason.MemberHealthUnknown),
+		want:   waits(a, reason.MemberCorrupt),
 		warned: lines(warns(a, reason.MemberCorrupt)),
 	},
 }

@@ -181,10 +181,13 @@ func mustHaveKnownHealth(m *facts.HostedMember) reason.Finding {
 
 // mustBeUnhealthy: the probe failed. Alarm CORRUPT alone is no death, and unknown health proves nothing (rule R10.1).
 func mustBeUnhealthy(m *facts.HostedMember) reason.Finding {
-	if m.Health != facts.Unhealthy {
-		return about(m, reason.MemberHealthUnknown)
+	switch {
+	case m.Health == facts.Unhealthy:
+		return reason.Finding{}
+	case m.CountsAs() == facts.Unhealthy:
+		return about(m, reason.MemberCorrupt)
 	}
-	return reason.Finding{}
+	return about(m, reason.MemberHealthUnknown)
 }
 
 // mustHaveSecondWitness: the operator's own probe may have failed alone (rule R6.1).

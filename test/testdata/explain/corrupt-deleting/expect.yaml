@@ -1,5 +1,5 @@
 situation: "a member with alarm CORRUPT answers, so that it is not said to be silent, and stays"
 expect:
-  membership: {action: Wait, rule: R10.1, reason: MemberHealthUnknown, member: node-a, message: "node-a has alarm CORRUPT: it is unhealthy, but not known to be dead"}
+  membership: {action: Wait, rule: R10.1, reason: MemberCorrupt, member: node-a}
   members:
   - {name: node-a, health: Unhealthy, alarms: [CORRUPT]}
