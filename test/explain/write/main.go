@@ -5,13 +5,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strconv"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather/mustgathertest"
 	"github.com/openshift/cluster-etcd-operator/test/explain"
 )
 
-var errUsage = errors.New("usage: go run ./test/explain/write CASE FOLDER [WORKERS MIB]")
+var errUsage = errors.New("usage: go run ./test/explain/write CASE FOLDER")
 
 func main() {
 	if err := run(os.Args[1:]); err != nil {
@@ -21,7 +20,7 @@ func main() {
 }
 
 func run(arguments []string) error {
-	if len(arguments) != 2 && len(arguments) != 4 {
+	if len(arguments) != 2 {
 		return errUsage
 	}
 	name, folder := arguments[0], arguments[1]
@@ -33,16 +32,5 @@ func run(arguments []string) error {
 	if err != nil {
 		return err
 	}
-	if err := mustgathertest.Write(folder, world.Files); err != nil || len(arguments) == 2 {
-		return err
-	}
-	workers, err := strconv.Atoi(arguments[2])
-	if err != nil {
-		return errUsage
-	}
-	mib, err := strconv.Atoi(arguments[3])
-	if err != nil {
-		return errUsage
-	}
-	return mustgathertest.WriteLarge(folder, workers, int64(mib)<<20)
+	return mustgathertest.Write(folder, world.Files)
 }
