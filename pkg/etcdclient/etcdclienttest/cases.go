@@ -17,13 +17,13 @@ import (
 
 type contractCase struct {
 	name string
-	spec Spec
+	spec Options
 	run  func(s *suite)
 }
 
 var cases = []contractCase{
 	{name: "each voter of a healthy cluster serves and reports its status", run: healthyCluster},
-	{name: "five voters lose two and remove one of the dead", spec: Spec{Voters: 5}, run: fiveVoters},
+	{name: "five voters lose two and remove one of the dead", spec: Options{Voters: 5}, run: fiveVoters},
 	{name: "a hanging voter costs the others nothing and is no witness", run: hangingVoter},
 	{name: "a killed voter is silent and is served again after its restart", run: killedVoter},
 	{name: "a voter cut off from its peers says itself that it cannot serve", run: cutOffVoter},
@@ -33,7 +33,7 @@ var cases = []contractCase{
 	{name: "an added member has not started and is not promoted until it has and is in sync", run: unstartedLearner},
 	{name: "a learner that lags is not promoted until it has caught up", run: laggingLearner},
 	{name: "a learner does not serve the member list", run: learnerEndpoint},
-	{name: "one learner too many", spec: Spec{MaxLearners: 1}, run: tooManyLearners},
+	{name: "one learner too many", spec: Options{MaxLearners: 1}, run: tooManyLearners},
 	{name: "a peer URL is used once and is an address of a host", run: peerURLs},
 	{name: "a member that does not exist and one that votes already", run: wrongSubjects},
 	{name: "a removal that breaks quorum is refused and that of the dead voter is not", run: removalBreakingQuorum},
@@ -142,7 +142,7 @@ func killedVoter(s *suite) {
 	s.Kill(s.T, dead)
 	s.wantSilence(s.served(list, without(idsOf(list), dead)...)[dead])
 	s.list()
-	s.Restart(s.T, dead)
+	s.Start(s.T, dead)
 	s.served(list, dead)
 }
 

@@ -8,7 +8,6 @@ import (
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
-	"math/big"
 	"net"
 	"os"
 	"path/filepath"
@@ -43,7 +42,7 @@ func NewAuthority(t testing.TB) *Authority {
 func NewAuthorityAt(t testing.TB, now time.Time) *Authority {
 	t.Helper()
 	template := &x509.Certificate{
-		SerialNumber: serial(t), Subject: pkix.Name{CommonName: "etcd-signer"},
+		Subject:   pkix.Name{CommonName: "etcd-signer"},
 		NotBefore: now.Add(-time.Minute), NotAfter: now.Add(Validity),
 		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
 	}
@@ -68,7 +67,7 @@ func (a *Authority) PEM() []byte {
 func (a *Authority) Issue(t testing.TB, name string, addresses ...net.IP) Pair {
 	t.Helper()
 	template := &x509.Certificate{
-		SerialNumber: serial(t), Subject: pkix.Name{CommonName: name},
+		Subject:   pkix.Name{CommonName: name},
 		NotBefore: a.now.Add(-time.Minute), NotAfter: a.now.Add(Validity),
 		KeyUsage: x509.KeyUsageDigitalSignature, IPAddresses: addresses,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth, x509.ExtKeyUsageServerAuth},
@@ -134,13 +133,4 @@ func newKey(t testing.TB) *ecdsa.PrivateKey {
 		t.Fatalf("make key: %v", err)
 	}
 	return key
-}
-
-func serial(t testing.TB) *big.Int {
-	t.Helper()
-	n, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 120))
-	if err != nil {
-		t.Fatalf("choose serial number: %v", err)
-	}
-	return n
 }

@@ -34,7 +34,7 @@ const (
 	version      = "3.6.16"
 )
 
-// Options are what a fake Cluster is made from.
+// Options are what a cluster is made from, a fake or one of real processes.
 type Options struct {
 	// Voters that the cluster starts with; 0 means 3.
 	Voters int
@@ -176,7 +176,7 @@ func (c *Cluster) Place(testing.TB) string {
 	return c.place(peerURL(len(c.nodes) + 1)).peerURLs[0]
 }
 
-// Start starts the process of a member that was added.
+// Start starts the process of a member that was added, or of one that was killed, with its data.
 func (c *Cluster) Start(t testing.TB, id facts.MemberID) {
 	t.Helper()
 	c.alter(t, id, func(n *node) {
@@ -189,12 +189,6 @@ func (c *Cluster) Start(t testing.TB, id facts.MemberID) {
 func (c *Cluster) Kill(t testing.TB, id facts.MemberID) {
 	t.Helper()
 	c.alter(t, id, (*node).stop)
-}
-
-// Restart starts a killed member again, with its data.
-func (c *Cluster) Restart(t testing.TB, id facts.MemberID) {
-	t.Helper()
-	c.Start(t, id)
 }
 
 // Pause stops a member's process without ending it: connections stay open and nothing answers.

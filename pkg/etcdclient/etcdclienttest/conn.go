@@ -543,13 +543,11 @@ func (c *conn) Attend(ctx context.Context, begun func(etcdclient.Header)) error 
 		case lasted(leaderless, maxNoLeader):
 			return rpctypes.ErrNoLeader
 		}
-		poll := time.NewTimer(electionTimeout)
 		select {
 		case <-changed:
-		case <-poll.C:
+		case <-time.After(electionTimeout):
 		case <-ctx.Done():
 		}
-		poll.Stop()
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}

@@ -20,11 +20,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
-// Spec is the cluster that a case of the contract needs.
-type Spec struct {
-	Voters, MaxLearners int
-}
-
 // Subject is what the contract asks of a cluster besides its members' answers: faults, and what only a server or an
 // operating system knows. The fake has these methods, and so has the cluster of real processes.
 type Subject interface {
@@ -34,7 +29,6 @@ type Subject interface {
 	Place(t testing.TB) string
 	Start(t testing.TB, id facts.MemberID)
 	Kill(t testing.TB, id facts.MemberID)
-	Restart(t testing.TB, id facts.MemberID)
 	Pause(t testing.TB, id facts.MemberID)
 	Resume(t testing.TB, id facts.MemberID)
 	CutOff(t testing.TB, id facts.MemberID)
@@ -54,7 +48,7 @@ var _ Subject = (*Cluster)(nil)
 // Implementation is one way to have a cluster.
 type Implementation struct {
 	// New starts a cluster that stops with the test.
-	New func(t *testing.T, spec Spec) Subject
+	New func(t *testing.T, spec Options) Subject
 	// Run runs the body of one case, the fake's in a bubble of testing/synctest.
 	Run func(t *testing.T, body func(t *testing.T))
 }
@@ -65,9 +59,7 @@ func RunContract(t *testing.T, of Implementation) {
 		t.Run(c.name, func(t *testing.T) {
 			of.Run(t, func(t *testing.T) {
 				spec := c.spec
-				if spec.Voters == 0 {
-					spec.Voters = 3
-				}
+				spec.Voters = cmp.Or(spec.Voters, 3)
 				s := &suite{T: t, Subject: of.New(t, spec)}
 				s.client = etcdclient.New(etcdclient.Config{TLS: s.TLS(), Dial: s.record})
 				t.Cleanup(s.client.Close)

@@ -7,9 +7,7 @@ import (
 
 func TestFakeKeepsTheContract(t *testing.T) {
 	RunContract(t, Implementation{
-		New: func(t *testing.T, spec Spec) Subject {
-			return New(t, Options(spec))
-		},
+		New: func(t *testing.T, spec Options) Subject { return New(t, spec) },
 		Run: synctest.Test,
 	})
 }

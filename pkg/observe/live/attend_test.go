@@ -101,7 +101,7 @@ func TestAVoterIsAttendedAgainAfterItCameBack(t *testing.T) {
 			if took := w.unhealthyAfter(loop, subject); took > 2*pass.Rest {
 				t.Errorf("found after %s", took)
 			}
-			w.etcd.Restart(t, subject)
+			w.etcd.Start(t, subject)
 			w.pass(5 * time.Minute)
 			if m := member(loop.Latest().Snapshot, subject); !m.IsHealthy() {
 				t.Fatalf("it did not come back: %+v", m)

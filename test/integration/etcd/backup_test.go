@@ -120,7 +120,7 @@ func (c *cluster) restore(t *testing.T, b backup.Backup) int64 {
 }
 
 func TestABackupUnderWriteLoadCanBeRestored(t *testing.T) {
-	c := start(t, etcdclienttest.Spec{Voters: 3})
+	c := start(t, etcdclienttest.Options{Voters: 3})
 	h := c.hosts[1]
 	c.put(t, c.hosts[0], 0, 1000)
 	ctx, stop := context.WithCancel(t.Context())
@@ -171,7 +171,7 @@ func TestABackupUnderWriteLoadCanBeRestored(t *testing.T) {
 
 // K6, R16.3: what a person asks for is always made, and marked.
 func TestAMemberWithoutQuorumOrWithoutEtcdIsBackedUpAndMarked(t *testing.T) {
-	c := start(t, etcdclienttest.Spec{Voters: 3})
+	c := start(t, etcdclienttest.Options{Voters: 3})
 	h := c.hosts[0]
 	c.put(t, h, 0, 100)
 	c.hosts[1].process.Kill()
@@ -195,7 +195,7 @@ func TestAMemberWithoutQuorumOrWithoutEtcdIsBackedUpAndMarked(t *testing.T) {
 
 // K5: an etcd that ends has closed its port, and still holds its database.
 func TestABackupWaitsForAnEtcdThatIsEnding(t *testing.T) {
-	c := start(t, etcdclienttest.Spec{Voters: 1})
+	c := start(t, etcdclienttest.Options{Voters: 1})
 	h := c.hosts[0]
 	c.put(t, h, 0, 10)
 	// That brings the keys into the database.
@@ -215,7 +215,7 @@ func TestABackupWaitsForAnEtcdThatIsEnding(t *testing.T) {
 
 // D2: an open copy makes the defragmentation last.
 func TestBackupsWaitForADefragmentation(t *testing.T) {
-	c := start(t, etcdclienttest.Spec{Voters: 3})
+	c := start(t, etcdclienttest.Options{Voters: 3})
 	c.Delete(t, 8<<20)
 	var followers []facts.MemberID
 	for _, h := range c.hosts {
@@ -269,7 +269,7 @@ func TestBackupsWaitForADefragmentation(t *testing.T) {
 
 // K1: the cause in one line, nothing left behind, the last good backup still there.
 func TestABackupThatFailsNamesTheCause(t *testing.T) {
-	c := start(t, etcdclienttest.Spec{Voters: 1})
+	c := start(t, etcdclienttest.Options{Voters: 1})
 	h := c.hosts[0]
 	c.put(t, h, 0, 1000)
 	folder := t.TempDir()
@@ -308,7 +308,7 @@ func TestABackupThatFailsNamesTheCause(t *testing.T) {
 }
 
 func TestTheHourlyJobMakesABackupAtOnce(t *testing.T) {
-	c := start(t, etcdclienttest.Spec{Voters: 1})
+	c := start(t, etcdclienttest.Options{Voters: 1})
 	h := c.hosts[0]
 	c.put(t, h, 0, 1000)
 	folder := t.TempDir()

@@ -9,7 +9,7 @@ import (
 
 // One observation's part in etcd: a linearizable list, and the probes of three members.
 func BenchmarkReadingOfThreeMembers(b *testing.B) {
-	c := start(b, etcdclienttest.Spec{Voters: 3})
+	c := start(b, etcdclienttest.Options{Voters: 3})
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS()})
 	defer client.Close()
 	b.ReportAllocs()

@@ -46,7 +46,7 @@ const (
 // cluster is a cluster of real processes.
 type cluster struct {
 	folder string
-	spec   etcdclienttest.Spec
+	spec   etcdclienttest.Options
 	files  etcdclient.TLSFiles
 	// network is the first three bytes of the members' loopback addresses.
 	network [3]byte
@@ -79,7 +79,7 @@ func (h *host) healthURL() string {
 }
 
 // start starts a cluster and waits until all its members serve.
-func start(t testing.TB, spec etcdclienttest.Spec) *cluster {
+func start(t testing.TB, spec etcdclienttest.Options) *cluster {
 	t.Helper()
 	c := &cluster{
 		folder: t.TempDir(), spec: spec, gates: newGates(t), network: freeNetwork(t),
@@ -319,8 +319,6 @@ func (c *cluster) Place(t testing.TB) string {
 func (c *cluster) Start(t testing.TB, id facts.MemberID) { c.run(t, c.host(t, id)) }
 
 func (c *cluster) Kill(t testing.TB, id facts.MemberID) { c.host(t, id).process.Kill() }
-
-func (c *cluster) Restart(t testing.TB, id facts.MemberID) { c.run(t, c.host(t, id)) }
 
 func (c *cluster) Pause(t testing.TB, id facts.MemberID) { c.host(t, id).process.pause(t) }
 

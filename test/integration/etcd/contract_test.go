@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 
 func TestEtcdKeepsTheContract(t *testing.T) {
 	etcdclienttest.RunContract(t, etcdclienttest.Implementation{
-		New: func(t *testing.T, spec etcdclienttest.Spec) etcdclienttest.Subject { return start(t, spec) },
+		New: func(t *testing.T, spec etcdclienttest.Options) etcdclienttest.Subject { return start(t, spec) },
 		Run: func(t *testing.T, body func(t *testing.T)) {
 			// Most of a case is waiting until etcd takes its members for connected.
 			t.Parallel()

@@ -49,7 +49,7 @@ func TestABackupIsCutBeforeEachChange(t *testing.T) {
 	for name, flag := range map[string]string{"beside the old one": "--keep=0", "in place of the old one": "--keep=1"} {
 		t.Run(name, func(t *testing.T) {
 			const before, after = 10, 20
-			c := start(t, etcdclienttest.Spec{Voters: 1})
+			c := start(t, etcdclienttest.Options{Voters: 1})
 			h, folder := c.hosts[0], t.TempDir()
 			command := c.backupOf(t, h, flag, folder)
 			c.put(t, h, 0, before)

@@ -67,7 +67,7 @@ func ready(h *host) (string, error) {
 
 // R12.4, R13.5: with the answers of real etcd.
 func TestAMemberIsReadyRecordsAndLeaves(t *testing.T) {
-	c := start(t, etcdclienttest.Spec{Voters: 3})
+	c := start(t, etcdclienttest.Options{Voters: 3})
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS()})
 	defer client.Close()
 	leader := func() facts.MemberID {

@@ -33,7 +33,7 @@ func TestMembersExposeWhatMonitoringNames(t *testing.T) {
 	if named = slices.Compact(named); len(named) < 10 {
 		t.Fatalf("monitoring names only %v", named)
 	}
-	c := start(t, etcdclienttest.Spec{Voters: 2})
+	c := start(t, etcdclienttest.Options{Voters: 2})
 	c.Write(t, 1)
 	// Members measure the way to each other for the first time after 5 s.
 	c.eventually(t, "all metrics are exposed", func(*etcdclient.Client) error {

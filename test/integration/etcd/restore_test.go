@@ -26,7 +26,7 @@ import (
 // startAsPods starts a cluster whose members are started as their pods do it, with the programs on each host that a restore takes.
 func startAsPods(t *testing.T, voters int) *cluster {
 	t.Helper()
-	c := start(t, etcdclienttest.Spec{Voters: voters})
+	c := start(t, etcdclienttest.Options{Voters: voters})
 	for _, h := range c.hosts {
 		h.process.Kill()
 	}

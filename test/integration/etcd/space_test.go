@@ -25,7 +25,7 @@ import (
 // Situation D3, without an API server: nobody but the hosts helps. Scenario full-database in test/alerts has one.
 func TestAFullEtcdAcceptsWritesAgain(t *testing.T) {
 	t.Parallel()
-	c := start(t, etcdclienttest.Spec{Voters: 3})
+	c := start(t, etcdclienttest.Options{Voters: 3})
 	for _, h := range c.hosts[1:] {
 		h.process.Kill()
 		h.smallQuota = true
@@ -75,7 +75,7 @@ func TestAFullEtcdAcceptsWritesAgain(t *testing.T) {
 // Situation D3: reported in advance.
 func TestAHostReportsWhoFillsTheDatabase(t *testing.T) {
 	t.Parallel()
-	c := start(t, etcdclienttest.Spec{Voters: 1})
+	c := start(t, etcdclienttest.Options{Voters: 1})
 	h := c.hosts[0]
 	h.process.Kill()
 	h.smallQuota = true

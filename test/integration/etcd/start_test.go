@@ -178,7 +178,7 @@ func asideIn(t *testing.T, h *host) int {
 
 // Each way in which a member can start, with the data that real etcd leaves (rule R12.2).
 func TestAMemberStartsAsItsHostAndTheClusterSay(t *testing.T) {
-	c := start(t, etcdclienttest.Spec{Voters: 3})
+	c := start(t, etcdclienttest.Options{Voters: 3})
 	d := c.addHost(t)
 
 	// A new host waits until it is added, and joins.
@@ -238,7 +238,7 @@ func TestAMemberStartsAsItsHostAndTheClusterSay(t *testing.T) {
 }
 
 func TestAHostWithDataOfAnotherClusterDoesNotChooseOne(t *testing.T) {
-	old, c := start(t, etcdclienttest.Spec{Voters: 1}), start(t, etcdclienttest.Spec{Voters: 1})
+	old, c := start(t, etcdclienttest.Options{Voters: 1}), start(t, etcdclienttest.Options{Voters: 1})
 	old.hosts[0].process.Kill()
 	d := c.addHost(t)
 	if err := os.CopyFS(d.data(), os.DirFS(old.hosts[0].data())); err != nil {

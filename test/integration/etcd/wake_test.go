@@ -14,7 +14,7 @@ import (
 
 // R14.8: members whose certificates expired refuse each other, until one command was run on each host.
 func TestMembersServeAgainAfterTheirHostsWokeUp(t *testing.T) {
-	c := start(t, etcdclienttest.Spec{Voters: 3})
+	c := start(t, etcdclienttest.Options{Voters: 3})
 	authority := etcdclienttest.NewAuthorityAt(t, time.Now().Add(-etcdclienttest.Validity-24*time.Hour))
 	client := authority.Issue(t, "etcd-client")
 	var hosts []waketest.Host

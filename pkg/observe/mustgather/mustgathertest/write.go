@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"maps"
+	"net"
 	"os"
 	"path"
 	"path/filepath"
@@ -39,12 +39,12 @@ func Files(s *facts.Snapshot) map[string]string {
 
 // Write writes files below root.
 func Write(root string, files map[string]string) error {
-	for _, name := range slices.Sorted(maps.Keys(files)) {
+	for name, text := range files {
 		file := filepath.Join(root, filepath.FromSlash(name))
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 			return err
 		}
-		if err := os.WriteFile(file, []byte(files[name]), 0o644); err != nil {
+		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 			return err
 		}
 	}
@@ -395,14 +395,7 @@ func (w *writer) apiServers() {
 	w.list("namespaces/openshift-kube-apiserver/core", "configmaps", configs)
 }
 
-func clientURL(host string) string {
-	for _, c := range host {
-		if c == ':' {
-			return "https://[" + host + "]:2379"
-		}
-	}
-	return "https://" + host + ":2379"
-}
+func clientURL(host string) string { return "https://" + net.JoinHostPort(host, "2379") }
 
 func (w *writer) etcdInfo() {
 	if !w.s.MemberList.Holds() {
