@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -89,12 +90,11 @@ func (c *Client) MemberList(ctx context.Context, endpoints []string) (MemberList
 }
 
 func (c *Client) listAny(ctx context.Context, endpoints []string) (MemberList, error) {
-	single := make([][]string, len(endpoints))
-	for i, endpoint := range endpoints {
-		single[i] = []string{endpoint}
-	}
-	return firstAnswer(ctx, c, single, listThrough)
+	return firstAnswer(ctx, c, oneEach(endpoints), listThrough)
 }
+
+// oneEach takes each endpoint for the only client URL of a member.
+func oneEach(endpoints []string) [][]string { return slices.Collect(slices.Chunk(endpoints, 1)) }
 
 // listThrough refuses a list that lacks the member that gave it, above all an empty list. A member that is not listed counts as
 // gone, and loses its hook and its guard (rules R4.4, R7.4).
@@ -117,22 +117,12 @@ func firstAnswer[T any](ctx context.Context, c *Client, members [][]string, read
 		found       sync.Once
 		succeeded   bool
 		failed      = make(failures, len(members))
-		turns       = make([]chan struct{}, len(members)+1)
 		calls       sync.WaitGroup
 	)
-	for i := range turns {
-		turns[i] = make(chan struct{})
-	}
-	close(turns[0])
 	for i, urls := range members {
+		turn, endTurn := context.WithTimeout(ctx, askAll/time.Duration(len(members)))
 		calls.Go(func() {
-			<-turns[i]
-			silence, broken := context.WithTimeout(ctx, askAll/time.Duration(len(members)))
-			defer broken()
-			calls.Go(func() {
-				<-silence.Done()
-				close(turns[i+1])
-			})
+			defer endTurn()
 			err := ctx.Err()
 			if err == nil {
 				err = c.enter(ctx)
@@ -155,6 +145,7 @@ func firstAnswer[T any](ctx context.Context, c *Client, members [][]string, read
 				failed[i] = fmt.Errorf("%s: %w", strings.Join(urls, ","), explainRead(err))
 			}
 		})
+		<-turn.Done()
 	}
 	calls.Wait()
 	if succeeded {
@@ -206,7 +197,7 @@ func (c *Client) call(ctx context.Context, urls []string, run func(context.Conte
 // client would follow them to a socket of this host, or send requests unencrypted.
 func checkURLs(urls []string) error {
 	if len(urls) == 0 {
-		return errNoURL
+		return errors.New("no URL")
 	}
 	for _, s := range urls {
 		u, err := url.Parse(s)
@@ -216,5 +207,3 @@ func checkURLs(urls []string) error {
 	}
 	return nil
 }
-
-var errNoURL = errors.New("no URL")

@@ -16,11 +16,7 @@ const replacedKey = "etcd.openshift.io/replaced-clusters"
 func (c *Client) Replaced(ctx context.Context, endpoints []string) ([]uint64, error) {
 	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
 	defer cancel()
-	single := make([][]string, len(endpoints))
-	for i, endpoint := range endpoints {
-		single[i] = []string{endpoint}
-	}
-	text, err := firstAnswer(ctx, c, single, func(ctx context.Context, conn Conn) (string, error) { return conn.Get(ctx, replacedKey) })
+	text, err := firstAnswer(ctx, c, oneEach(endpoints), func(ctx context.Context, conn Conn) (string, error) { return conn.Get(ctx, replacedKey) })
 	if err != nil {
 		return nil, fmt.Errorf("read which clusters this one has replaced: %w", err)
 	}
