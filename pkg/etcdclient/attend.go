@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"time"
 )
 
@@ -42,15 +41,11 @@ func (c *Client) attend(ctx context.Context, expected Header, m *Member, begun f
 		return err
 	}
 	attending, leave := context.WithCancelCause(ctx)
+	defer leave(nil)
 	late := time.AfterFunc(ProbeTimeout, func() { leave(errLeft) })
-	var watching sync.WaitGroup
-	watching.Go(func() {
-		select {
-		case <-l.gone:
-			leave(errLeft)
-		case <-attending.Done():
-		}
-	})
+	defer late.Stop()
+	stop := context.AfterFunc(l.pooled, func() { leave(errLeft) })
+	defer stop()
 	err = l.Attend(attending, func(by Header) {
 		if other := expect(expected, by, nil); other != nil {
 			leave(other)
@@ -63,9 +58,6 @@ func (c *Client) attend(ctx context.Context, expected Header, m *Member, begun f
 	if attending.Err() != nil {
 		err = context.Cause(attending)
 	}
-	late.Stop()
-	leave(nil)
-	watching.Wait()
 	c.pool.release(l, isSilence(err))
 	return err
 }

@@ -77,9 +77,7 @@ type Hash struct {
 // Status is what a member says of itself.
 type Status struct {
 	// Leader is the leader that the member knows; 0 when it knows none.
-	Leader facts.MemberID
-	// Learner: the member takes itself for a learner.
-	Learner bool
+	Leader  facts.MemberID
 	Version string
 	// DatabaseBytes is the size of the database file.
 	DatabaseBytes int64

@@ -86,7 +86,7 @@ func connect(ctx context.Context, address string) (net.Conn, error) {
 // That client would retry a change when the member answers "cancelled", and reads for as long as the deadline allows;
 // here each call is one attempt. It would also wait for a member that cannot be reached until the deadline; here a
 // refused connection fails the call.
-func DialEtcd(clientURLs []string, credentials func() (*tls.Config, error)) (Conn, error) {
+func DialEtcd(clientURLs []string, load func() (*tls.Config, error)) (Conn, error) {
 	client, err := clientv3.New(clientv3.Config{
 		Endpoints:          clientURLs,
 		Logger:             zap.NewNop(),
@@ -97,7 +97,7 @@ func DialEtcd(clientURLs []string, credentials func() (*tls.Config, error)) (Con
 		DialKeepAliveTimeout: PingTimeout,
 		DialOptions: []grpc.DialOption{
 			grpc.WithContextDialer(connect),
-			grpc.WithTransportCredentials(perHandshake{credentials}),
+			grpc.WithTransportCredentials(perHandshake{credentials.NewTLS(nil), load}),
 			grpc.WithUnaryInterceptor(failFast),
 			// Members are neighbours; a proxy that the environment names is for the world outside.
 			grpc.WithNoProxy(),
@@ -110,7 +110,7 @@ func DialEtcd(clientURLs []string, credentials func() (*tls.Config, error)) (Con
 	// The Maintenance that the client brings opens a connection of its own for each Status.
 	maintenance := clientv3.NewMaintenanceFromMaintenanceClient(
 		clientv3.RetryMaintenanceClient(client, client.ActiveConnection()), client)
-	return &etcdConn{client: client, maintenance: maintenance, url: clientURLs[0], credentials: credentials}, nil
+	return &etcdConn{client: client, maintenance: maintenance, url: clientURLs[0], credentials: load}, nil
 }
 
 func failFast(ctx context.Context, method string, req, reply any, cc *grpc.ClientConn, invoke grpc.UnaryInvoker, opts ...grpc.CallOption) error {
@@ -119,6 +119,7 @@ func failFast(ctx context.Context, method string, req, reply any, cc *grpc.Clien
 
 // perHandshake makes each TLS handshake with a configuration of its own.
 type perHandshake struct {
+	credentials.TransportCredentials
 	load func() (*tls.Config, error)
 }
 
@@ -130,16 +131,8 @@ func (p perHandshake) ClientHandshake(ctx context.Context, authority string, con
 	return credentials.NewTLS(config).ClientHandshake(ctx, authority, conn)
 }
 
-func (p perHandshake) ServerHandshake(conn net.Conn) (net.Conn, credentials.AuthInfo, error) {
-	return credentials.NewTLS(nil).ServerHandshake(conn)
-}
-
-func (p perHandshake) Info() credentials.ProtocolInfo { return credentials.NewTLS(nil).Info() }
-
+// Clone of what is embedded would lose the handshake above.
 func (p perHandshake) Clone() credentials.TransportCredentials { return p }
-
-// OverrideServerName belongs to the interface; gRPC does not call it.
-func (p perHandshake) OverrideServerName(string) error { return nil }
 
 type etcdConn struct {
 	client      *clientv3.Client
@@ -214,7 +207,6 @@ func (c *etcdConn) Status(ctx context.Context) (Header, Status, error) {
 	}
 	return headerOf(answer.Header), Status{
 		Leader:        facts.MemberID(answer.Leader),
-		Learner:       answer.IsLearner,
 		Version:       answer.Version,
 		DatabaseBytes: answer.DbSize,
 		DatabaseUsed:  answer.DbSizeInUse,

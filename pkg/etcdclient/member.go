@@ -47,7 +47,7 @@ func (l *MemberList) Judged() Judged {
 // Judged identifies the member set that a decision was made from (invariant I6).
 type Judged struct {
 	ClusterID uint64
-	// Digest is that of snapshot.Snapshot.MemberDigest.
+	// Digest is that of facts.Snapshot.MemberDigest.
 	Digest uint64
 }
 

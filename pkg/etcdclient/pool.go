@@ -1,6 +1,7 @@
 package etcdclient
 
 import (
+	"context"
 	"crypto/tls"
 	"slices"
 	"strings"
@@ -22,10 +23,12 @@ type link struct {
 	Conn
 	key   string
 	calls int
-	// retired: no longer in the pool. gone is closed then, for calls that have no end of their own.
-	retired bool
-	gone    chan struct{}
+	// pooled ends when the connection is retired, for calls that have no end of their own.
+	pooled context.Context
+	unpool context.CancelFunc
 }
+
+func (l *link) retired() bool { return l.pooled.Err() != nil }
 
 func keyOf(urls []string) string {
 	sorted := slices.Sorted(slices.Values(urls))
@@ -53,7 +56,8 @@ func (p *pool) acquire(urls []string) (*link, error) {
 	if err != nil {
 		return nil, err
 	}
-	l := &link{Conn: conn, key: key, calls: 1, gone: make(chan struct{})}
+	l := &link{Conn: conn, key: key, calls: 1}
+	l.pooled, l.unpool = context.WithCancel(context.Background())
 	p.open[key] = l
 	return l, nil
 }
@@ -63,7 +67,7 @@ func (p *pool) release(l *link, failed bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	l.calls--
-	if failed && !l.retired {
+	if failed && !l.retired() {
 		p.retire(l)
 		return
 	}
@@ -93,14 +97,13 @@ func (p *pool) close() {
 // retire is called with the lock held.
 func (p *pool) retire(l *link) {
 	delete(p.open, l.key)
-	l.retired = true
-	close(l.gone)
+	l.unpool()
 	l.closeIfUnused()
 }
 
 // closeIfUnused drops the error of Close: there is nobody left whom it concerns.
 func (l *link) closeIfUnused() {
-	if l.retired && l.calls == 0 {
+	if l.retired() && l.calls == 0 {
 		_ = l.Close()
 	}
 }

@@ -87,7 +87,7 @@ func healthyCluster(s *suite) {
 		if p.Corrupt != facts.False || p.NoSpace != facts.False {
 			s.Errorf("member %s: corrupt %s, no space %s; want neither", id, p.Corrupt, p.NoSpace)
 		}
-		if st := p.Status; st.Leader != leader || st.Learner || st.Version == "" || st.DatabaseBytes == 0 || st.AppliedIndex == 0 {
+		if st := p.Status; st.Leader != leader || p.Learner || st.Version == "" || st.DatabaseBytes == 0 || st.AppliedIndex == 0 {
 			s.Errorf("member %s: got status %+v; want a voter that follows %s, and no empty field", id, st, leader)
 		}
 	}
@@ -250,7 +250,7 @@ func unstartedLearner(s *suite) {
 		list = s.list()
 		return didServe(s.probes(list)[learner])
 	})
-	if p := s.served(list, learner, leader)[learner]; !p.Status.Learner || p.Corrupt != facts.False {
+	if p := s.served(list, learner, leader)[learner]; !p.Learner || p.Corrupt != facts.False {
 		s.Errorf("got %+v; want a learner that is known not to be corrupt", p)
 	}
 	s.promote(learner, followers[0])

@@ -287,7 +287,7 @@ func (c *conn) Status(ctx context.Context) (etcdclient.Header, etcdclient.Status
 	err := c.serve(ctx, func(n *node) (bool, error) {
 		header = c.header(n)
 		answer = etcdclient.Status{
-			Leader: n.sees, Learner: n.learner, Version: version, DatabaseBytes: int64(n.match+1)<<10 + n.free, DatabaseUsed: int64(n.match+1) << 10, AppliedIndex: n.match, Revision: int64(n.match),
+			Leader: n.sees, Version: version, DatabaseBytes: int64(n.match+1)<<10 + n.free, DatabaseUsed: int64(n.match+1) << 10, AppliedIndex: n.match, Revision: int64(n.match),
 		}
 		return true, nil
 	})
