@@ -525,7 +525,7 @@ func TestTheSetOfASnapshotIsTheSetOfTheList(t *testing.T) {
 
 // An alarm that a later etcd brings may concern the data.
 func TestAnAlarmOfAKindThatIsNotKnownLeavesTheHealthUnknown(t *testing.T) {
-	const other, corrupt = etcdclient.AlarmOther, etcdclient.AlarmCorrupt
+	const other, corrupt = etcdclient.AlarmKind(3), etcdclient.AlarmCorrupt
 	for name, test := range map[string]struct {
 		alarms        []etcdclient.Alarm
 		first, second facts.Fact

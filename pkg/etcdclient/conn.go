@@ -5,6 +5,8 @@ import (
 	"crypto/tls"
 	"io"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
@@ -91,14 +93,13 @@ type Status struct {
 	Revision int64
 }
 
-// AlarmKind is the kind of an alarm.
-type AlarmKind int
+// AlarmKind is the kind of an alarm, by its number in etcd's API.
+type AlarmKind int32
 
 // The kinds of alarm that etcd has.
 const (
-	AlarmOther AlarmKind = iota
-	AlarmNoSpace
-	AlarmCorrupt
+	AlarmNoSpace = AlarmKind(pb.AlarmType_NOSPACE)
+	AlarmCorrupt = AlarmKind(pb.AlarmType_CORRUPT)
 )
 
 // Alarm is one alarm of one member.

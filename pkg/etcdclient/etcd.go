@@ -223,21 +223,13 @@ func (c *etcdConn) Alarms(ctx context.Context) ([]Alarm, error) {
 	}
 	var alarms []Alarm
 	for _, a := range answer.Alarms {
-		kind := AlarmOther
-		switch a.Alarm {
-		case pb.AlarmType_NOSPACE:
-			kind = AlarmNoSpace
-		case pb.AlarmType_CORRUPT:
-			kind = AlarmCorrupt
-		}
-		alarms = append(alarms, Alarm{Member: facts.MemberID(a.MemberID), Kind: kind})
+		alarms = append(alarms, Alarm{Member: facts.MemberID(a.MemberID), Kind: AlarmKind(a.Alarm)})
 	}
 	return alarms, nil
 }
 
 func (c *etcdConn) Disarm(ctx context.Context, alarm Alarm) error {
-	kinds := map[AlarmKind]pb.AlarmType{AlarmNoSpace: pb.AlarmType_NOSPACE, AlarmCorrupt: pb.AlarmType_CORRUPT}
-	_, err := c.maintenance.AlarmDisarm(clientv3.WithRequireLeader(ctx), &clientv3.AlarmMember{MemberID: uint64(alarm.Member), Alarm: kinds[alarm.Kind]})
+	_, err := c.maintenance.AlarmDisarm(clientv3.WithRequireLeader(ctx), &clientv3.AlarmMember{MemberID: uint64(alarm.Member), Alarm: pb.AlarmType(alarm.Kind)})
 	return err
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"sync"
 	"time"
 
@@ -90,12 +91,12 @@ func (c *Client) Probe(ctx context.Context, list MemberList) ([]Probe, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("probe members: %w", err)
 	}
-	if unread == nil {
-		spread(alarms, probes)
-		return probes, nil
-	}
 	for i := range probes {
-		probes[i].AlarmsErr = fmt.Errorf("read alarms: %w", unread)
+		if p := &probes[i]; unread == nil {
+			p.Corrupt, p.NoSpace = AlarmsOf(p.ID, alarms)
+		} else {
+			p.AlarmsErr = fmt.Errorf("read alarms: %w", unread)
+		}
 	}
 	return probes, nil
 }
@@ -113,24 +114,21 @@ func (c *Client) alarms(ctx context.Context, list MemberList) ([]Alarm, error) {
 	return firstAnswer(ctx, c, voters, func(ctx context.Context, conn Conn) ([]Alarm, error) { return conn.Alarms(ctx) })
 }
 
-// spread adds each member's alarms to its probe. A CORRUPT alarm of member 0 is everybody's: etcd raises it when the
+// AlarmsOf says which alarms a member has. A CORRUPT alarm of member 0 is everybody's: etcd raises it when the
 // members' data differ and no majority says whose are right (etcd 3.6, server/etcdserver/corrupt.go). What an alarm of
 // another kind says of the data nobody knows.
-func spread(alarms []Alarm, probes []Probe) {
-	for i := range probes {
-		p := &probes[i]
-		p.Corrupt, p.NoSpace = facts.False, facts.False
-		for _, a := range alarms {
-			switch {
-			case a.Kind == AlarmCorrupt && (a.Member == p.ID || a.Member == 0):
-				p.Corrupt = facts.True
-			case a.Kind == AlarmNoSpace && a.Member == p.ID:
-				p.NoSpace = facts.True
-			case a.Kind == AlarmOther && (a.Member == p.ID || a.Member == 0) && !p.Corrupt.Holds():
-				p.Corrupt = facts.Unknown
-			}
+func AlarmsOf(member facts.MemberID, alarms []Alarm) (corrupt, noSpace facts.Fact) {
+	corrupt = facts.False
+	for _, a := range alarms {
+		switch {
+		case a.Kind == AlarmNoSpace || a.Member != member && a.Member != 0:
+		case a.Kind == AlarmCorrupt:
+			corrupt = facts.True
+		case !corrupt.Holds():
+			corrupt = facts.Unknown
 		}
 	}
+	return corrupt, facts.Known(slices.Contains(alarms, Alarm{Member: member, Kind: AlarmNoSpace}))
 }
 
 // probe makes the read and asks for the status at the same time, since a member whose read hangs may still report that it

@@ -24,7 +24,7 @@ func (c *conversion) convertMembers() {
 func (c *conversion) convertMember(from Member, probe Probe, quorumAnswered bool) facts.Member {
 	m := facts.Member{
 		ID: from.ID, Name: from.Name, PeerURLs: from.PeerURLs,
-		Started: len(from.ClientURLs) > 0, Learner: from.Learner,
+		Started: from.Started(), Learner: from.Learner,
 		CannotServe: probe.CannotServe, Corrupt: probe.Corrupt, NoSpace: probe.NoSpace,
 	}
 	label := m.Name

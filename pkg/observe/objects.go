@@ -11,6 +11,7 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 // Object is one object by name. The zero value says that it was not read.
@@ -86,13 +87,8 @@ type Etcd struct {
 	Probes []Probe
 }
 
-// Member is one entry of etcd's member list. A member with client URLs has started.
-type Member struct {
-	ID                   facts.MemberID
-	Name                 string
-	PeerURLs, ClientURLs []string
-	Learner              bool
-}
+// Member is one entry of etcd's member list.
+type Member = etcdclient.Member
 
 // Probe is what one member reported through its own endpoint.
 type Probe struct {
@@ -113,12 +109,4 @@ type Probe struct {
 }
 
 // Status is what a member said about itself.
-type Status struct {
-	// Leader is the member that it takes for the leader; 0 when it knows none.
-	Leader        facts.MemberID
-	Version       string
-	DatabaseBytes int64
-	// DatabaseUsed is how much of it is no free space.
-	DatabaseUsed int64
-	AppliedIndex uint64
-}
+type Status = etcdclient.Status

@@ -29,12 +29,7 @@ func (l *observation) readEtcd(ctx context.Context) {
 	if err != nil {
 		return
 	}
-	l.Etcd = observe.Etcd{MemberList: facts.True, ClusterID: listed.ClusterID}
-	for _, m := range listed.Members {
-		l.Etcd.Members = append(l.Etcd.Members, observe.Member{
-			ID: m.ID, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.Learner,
-		})
-	}
+	l.Etcd = observe.Etcd{MemberList: facts.True, ClusterID: listed.ClusterID, Members: listed.Members}
 	probes, err := l.Config.Etcd.Probe(ctx, listed)
 	l.report(err)
 	l.attendance.attend(listed, probes)
@@ -122,10 +117,7 @@ func convertProbe(p *etcdclient.Probe) observe.Probe {
 		probe.Served, probe.Error = facts.False, p.Err.Error()
 	}
 	if p.StatusKnown {
-		probe.Status = &observe.Status{
-			Leader: p.Status.Leader, Version: p.Status.Version, DatabaseBytes: p.Status.DatabaseBytes, DatabaseUsed: p.Status.DatabaseUsed,
-			AppliedIndex: p.Status.AppliedIndex,
-		}
+		probe.Status = &p.Status
 	}
 	return probe
 }

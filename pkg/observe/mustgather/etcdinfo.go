@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -19,12 +20,6 @@ type header struct {
 	ClusterID uint64 `json:"cluster_id"`
 	MemberID  uint64 `json:"member_id"`
 }
-
-// Kinds of alarms in etcd's API.
-const (
-	alarmNoSpace = 1
-	alarmCorrupt = 2
-)
 
 // etcd turns the files of etcd_info into one reading. Without a member list nothing else counts.
 func (g *gathering) etcd() observe.Etcd {
@@ -95,7 +90,7 @@ func (g *gathering) readHealth(e *observe.Etcd) {
 		probe := &e.Probes[i]
 		row := slices.IndexFunc(rows, func(r answer) bool { return slices.Contains(m.ClientURLs, r.Endpoint) })
 		if row < 0 || rows[row].Health == nil {
-			if len(m.ClientURLs) > 0 {
+			if m.Started() {
 				probe.Error = fmt.Sprintf("etcd_info/%s has no row of %s", endpointHealth, cmp.Or(m.Name, m.ID.String()))
 			}
 			continue
@@ -117,13 +112,12 @@ func (g *gathering) readHealth(e *observe.Etcd) {
 	}
 }
 
-// readAlarms: an alarm CORRUPT of member 0 is everybody's, since nobody knows whose data are right; see etcdclient.
 func (g *gathering) readAlarms(e *observe.Etcd) {
 	var list struct {
 		Header header
 		Alarms []struct {
 			MemberID uint64
-			Alarm    int
+			Alarm    etcdclient.AlarmKind
 		}
 	}
 	if !g.info(alarmList, &list) {
@@ -133,21 +127,13 @@ func (g *gathering) readAlarms(e *observe.Etcd) {
 		g.fail(alarmList, "etcd_info/"+alarmList, errors.New("it is not the alarm list of this etcd cluster"))
 		return
 	}
+	var alarms []etcdclient.Alarm
+	for _, a := range list.Alarms {
+		alarms = append(alarms, etcdclient.Alarm{Member: facts.MemberID(a.MemberID), Kind: a.Alarm})
+	}
 	for i := range e.Probes {
 		p := &e.Probes[i]
-		p.Corrupt, p.NoSpace = facts.False, facts.False
-		for _, a := range list.Alarms {
-			of := facts.MemberID(a.MemberID) == p.Member
-			switch {
-			case a.Alarm == alarmNoSpace:
-				p.NoSpace = max(p.NoSpace, facts.Known(of))
-			case !of && a.MemberID != 0:
-			case a.Alarm == alarmCorrupt:
-				p.Corrupt = facts.True
-			case !p.Corrupt.Holds():
-				p.Corrupt = facts.Unknown
-			}
-		}
+		p.Corrupt, p.NoSpace = etcdclient.AlarmsOf(p.Member, alarms)
 	}
 }
 
