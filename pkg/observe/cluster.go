@@ -1,11 +1,13 @@
 package observe
 
 import (
+	"fmt"
+	"maps"
 	"net/netip"
 	"slices"
 
 	configv1 "github.com/openshift/api/config/v1"
-	operatorv1 "github.com/openshift/api/operator/v1"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
@@ -35,16 +37,10 @@ func (c *conversion) topology() facts.Topology {
 	if !c.Objects.Infrastructure.Exists.Holds() {
 		return facts.TopologyUnknown
 	}
-	value := c.Objects.Infrastructure.Value.Status.ControlPlaneTopology
+	value := facts.Topology(c.Objects.Infrastructure.Value.Status.ControlPlaneTopology)
 	switch value {
-	case configv1.HighlyAvailableTopologyMode:
-		return facts.HighlyAvailable
-	case configv1.HighlyAvailableArbiterMode:
-		return facts.HighlyAvailableArbiter
-	case configv1.DualReplicaTopologyMode:
-		return facts.DualReplica
-	case configv1.SingleReplicaTopologyMode:
-		return facts.SingleReplica
+	case facts.HighlyAvailable, facts.HighlyAvailableArbiter, facts.DualReplica, facts.SingleReplica:
+		return value
 	}
 	c.report(&facts.InputError{
 		Object: "Infrastructure cluster", Field: "status.controlPlaneTopology", Value: string(value),
@@ -61,22 +57,26 @@ func (c *conversion) externalEtcd() facts.Fact {
 		return facts.Unknown
 	}
 	conditions := c.Objects.Etcd.Value.Status.Conditions
-	for i := range conditions {
-		if conditions[i].Type != externalEtcdCondition {
-			continue
+	for _, condition := range conditions {
+		if condition.Type == externalEtcdCondition {
+			return factOf(condition.Status)
 		}
-		switch conditions[i].Status {
-		case operatorv1.ConditionTrue:
-			return facts.True
-		case operatorv1.ConditionFalse:
-			return facts.False
-		}
-		return facts.Unknown
 	}
 	if len(conditions) == 0 {
 		return facts.Unknown
 	}
 	return facts.False
+}
+
+// factOf returns what the status of a condition says.
+func factOf[Status ~string](status Status) facts.Fact {
+	switch status {
+	case "True":
+		return facts.True
+	case "False":
+		return facts.False
+	}
+	return facts.Unknown
 }
 
 func (c *conversion) bootstrapComplete() facts.Fact {
@@ -88,11 +88,11 @@ func (c *conversion) bootstrapComplete() facts.Fact {
 
 // versionCurrent: rule R7.5. A ClusterOperator that is absent, or reports no version yet, reports none that is ours.
 func (c *conversion) versionCurrent() facts.Fact {
-	if c.OperatorVersion == "" || c.Objects.ClusterOperator.Exists == facts.Unknown {
+	if c.OperatorVersion == "" {
 		return facts.Unknown
 	}
 	if !c.Objects.ClusterOperator.Exists.Holds() {
-		return facts.False
+		return c.Objects.ClusterOperator.Exists
 	}
 	return facts.Known(slices.ContainsFunc(c.Objects.ClusterOperator.Value.Status.Versions, func(v configv1.OperandVersion) bool {
 		return v.Name == operatorVersionName && v.Version == c.OperatorVersion
@@ -108,7 +108,7 @@ func (c *conversion) convertEndpoints() {
 	}
 	_, c.s.BootstrapHostJoins = c.Objects.Endpoints.Value.Annotations[hostJoins]
 	data := c.Objects.Endpoints.Value.Data
-	for _, key := range sortedKeys(data) {
+	for _, key := range slices.Sorted(maps.Keys(data)) {
 		addr, err := facts.ParseAddress("ConfigMap etcd-endpoints in openshift-etcd", "data."+key, data[key])
 		if err != nil {
 			c.report(err)
@@ -119,19 +119,19 @@ func (c *conversion) convertEndpoints() {
 	}
 }
 
-// addresses parses InternalIPs; what cannot be parsed is reported and left out, and then readable is false.
-func (c *conversion) addresses(object string, all []address) (parsed []netip.Addr, readable bool) {
-	readable = true
-	for _, a := range all {
-		addr, err := facts.ParseAddress(object, a.field, a.value)
-		if err != nil {
-			c.report(err)
-			readable = false
+// addresses parses the InternalIPs; what cannot be parsed is reported and left out, and then unreadable is true.
+func (c *conversion) addresses(object string, all []corev1.NodeAddress) (parsed []netip.Addr, unreadable bool) {
+	for i, a := range all {
+		if a.Type != corev1.NodeInternalIP {
 			continue
 		}
-		if !slices.Contains(parsed, addr) {
+		addr, err := facts.ParseAddress(object, fmt.Sprintf("status.addresses[%d]", i), a.Address)
+		if err != nil {
+			c.report(err)
+			unreadable = true
+		} else if !slices.Contains(parsed, addr) {
 			parsed = append(parsed, addr)
 		}
 	}
-	return parsed, readable
+	return parsed, unreadable
 }

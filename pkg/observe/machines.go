@@ -1,13 +1,10 @@
 package observe
 
 import (
-	"fmt"
-	"maps"
 	"slices"
 
 	configv1 "github.com/openshift/api/config/v1"
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
-	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
@@ -30,10 +27,7 @@ func IsControlPlaneMachine(labels map[string]string) bool {
 
 func (c *conversion) convertMachines() {
 	list := c.Objects.Machines
-	c.s.MachineList = facts.Known(list.Complete.Holds())
-	if list.Complete == facts.Unknown {
-		c.s.MachineList = facts.Unknown
-	}
+	c.s.MachineList = list.Complete
 	for i := range list.Items {
 		if IsControlPlaneMachine(list.Items[i].Labels) {
 			c.s.Machines = append(c.s.Machines, c.convertMachine(&list.Items[i]))
@@ -48,9 +42,7 @@ func (c *conversion) convertMachine(from *machinev1beta1.Machine) facts.Machine 
 		Deleting: from.DeletionTimestamp != nil,
 		Zone:     from.Labels[zoneLabel],
 	}
-	var readable bool
-	m.Addresses, readable = c.addresses("Machine "+from.Name, internalIPs(from.Status.Addresses))
-	m.AddressUnreadable = !readable
+	m.Addresses, m.AddressUnreadable = c.addresses("Machine "+from.Name, from.Status.Addresses)
 	if from.DeletionTimestamp != nil {
 		m.DeletionTimestamp = from.DeletionTimestamp.UTC()
 	}
@@ -103,18 +95,3 @@ func (c *conversion) capabilityEnabled() facts.Fact {
 	enabled := c.Objects.ClusterVersion.Value.Status.Capabilities.EnabledCapabilities
 	return facts.Known(slices.Contains(enabled, configv1.ClusterVersionCapabilityMachineAPI))
 }
-
-// address is one InternalIP and the field that holds it.
-type address struct{ field, value string }
-
-func internalIPs(all []corev1.NodeAddress) []address {
-	var internal []address
-	for i, a := range all {
-		if a.Type == corev1.NodeInternalIP {
-			internal = append(internal, address{fmt.Sprintf("status.addresses[%d]", i), a.Address})
-		}
-	}
-	return internal
-}
-
-func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

@@ -1,7 +1,7 @@
 package observe
 
 import (
-	"slices"
+	"cmp"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
@@ -27,11 +27,7 @@ func (c *conversion) convertMember(from Member, probe Probe, quorumAnswered bool
 		Started: from.Started(), Learner: from.Learner,
 		CannotServe: probe.CannotServe, Corrupt: probe.Corrupt, NoSpace: probe.NoSpace,
 	}
-	label := m.Name
-	if label == "" {
-		label = m.ID.String()
-	}
-	addresses, err := facts.PeerAddresses(label, from.PeerURLs)
+	addresses, err := facts.PeerAddresses(cmp.Or(m.Name, m.ID.String()), from.PeerURLs)
 	c.report(err)
 	m.PeerAddresses = addresses
 	if probe.Status != nil {
@@ -91,12 +87,11 @@ func (c *conversion) quorumOfVoters(such func(Member) bool) bool {
 
 // leader is the member that a quorum of voters takes for the leader.
 func (c *conversion) leader(probes map[facts.MemberID]Probe) facts.MemberID {
-	names := func(id facts.MemberID) func(Member) bool {
-		return func(m Member) bool { return probes[m.ID].Status != nil && probes[m.ID].Status.Leader == id }
+	for _, candidate := range c.Etcd.Members {
+		names := func(m Member) bool { return probes[m.ID].Status != nil && probes[m.ID].Status.Leader == candidate.ID }
+		if c.quorumOfVoters(names) {
+			return candidate.ID
+		}
 	}
-	i := slices.IndexFunc(c.Etcd.Members, func(m Member) bool { return m.ID != 0 && c.quorumOfVoters(names(m.ID)) })
-	if i < 0 {
-		return 0
-	}
-	return c.Etcd.Members[i].ID
+	return 0
 }

@@ -1,6 +1,8 @@
 package observe
 
 import (
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -96,14 +98,7 @@ func (m *Memory) stalledFor(member *facts.Member) time.Duration {
 
 // end finishes a pass: of members that are gone nothing is kept.
 func (m *Memory) end(members []facts.Member) {
-	if m.clock == nil {
-		return
-	}
-	kept := map[facts.MemberID]uint64{}
-	for i := range members {
-		if index, known := m.applied[members[i].ID]; known {
-			kept[members[i].ID] = index
-		}
-	}
-	m.applied = kept
+	maps.DeleteFunc(m.applied, func(id facts.MemberID, _ uint64) bool {
+		return !slices.ContainsFunc(members, func(member facts.Member) bool { return member.ID == id })
+	})
 }

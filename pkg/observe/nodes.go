@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 
-	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -20,12 +19,12 @@ const (
 	revisionLabel = "revision"
 )
 
-// controlPlaneLabels are the labels that make a Node one of the control plane, whatever their value (rule R11).
-var controlPlaneLabels = []string{"node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/arbiter"}
+// ControlPlaneLabels are the labels that make a Node one of the control plane, whatever their value (rule R11).
+var ControlPlaneLabels = []string{"node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/arbiter"}
 
 // IsControlPlaneNode reports whether a Node with these labels is of the control plane.
 func IsControlPlaneNode(labels map[string]string) bool {
-	return slices.ContainsFunc(controlPlaneLabels, func(l string) bool {
+	return slices.ContainsFunc(ControlPlaneLabels, func(l string) bool {
 		_, has := labels[l]
 		return has
 	})
@@ -70,12 +69,10 @@ func (c *conversion) convertNode(from *corev1.Node) facts.Node {
 		ControlPlane: IsControlPlaneNode(from.Labels),
 		Cordoned:     from.Spec.Unschedulable,
 		Deleting:     from.DeletionTimestamp != nil,
+		Ready:        nodeReady(from),
 		Etcd:         c.etcdPod(from.Name),
 	}
-	var readable bool
-	n.Addresses, readable = c.addresses("Node "+from.Name, internalIPs(from.Status.Addresses))
-	n.AddressUnreadable = !readable
-	n.Ready = nodeReady(from)
+	n.Addresses, n.AddressUnreadable = c.addresses("Node "+from.Name, from.Status.Addresses)
 	n.PeerAddress = c.peerAddress(n.Addresses)
 	return n
 }
@@ -84,17 +81,13 @@ func (c *conversion) convertNode(from *corev1.Node) facts.Node {
 // none of the three valid values, or if conditions contradict each other (invariant I4).
 func nodeReady(node *corev1.Node) facts.Fact {
 	var reported []facts.Fact
-	for i := range node.Status.Conditions {
-		if node.Status.Conditions[i].Type != corev1.NodeReady {
-			continue
-		}
-		switch node.Status.Conditions[i].Status {
-		case corev1.ConditionTrue:
-			reported = append(reported, facts.True)
-		case corev1.ConditionFalse, corev1.ConditionUnknown:
+	for _, condition := range node.Status.Conditions {
+		switch {
+		case condition.Type != corev1.NodeReady:
+		case condition.Status == corev1.ConditionUnknown:
 			reported = append(reported, facts.False)
 		default:
-			reported = append(reported, facts.Unknown)
+			reported = append(reported, factOf(condition.Status))
 		}
 	}
 	return agreed(reported)
@@ -157,17 +150,9 @@ func lostData(status *corev1.ContainerStatus) (facts.MemberID, bool) {
 // PodReady is what a pod's condition Ready says.
 func PodReady(pod *corev1.Pod) facts.Fact {
 	var reported []facts.Fact
-	for i := range pod.Status.Conditions {
-		if pod.Status.Conditions[i].Type != corev1.PodReady {
-			continue
-		}
-		switch pod.Status.Conditions[i].Status {
-		case corev1.ConditionTrue:
-			reported = append(reported, facts.True)
-		case corev1.ConditionFalse:
-			reported = append(reported, facts.False)
-		default:
-			reported = append(reported, facts.Unknown)
+	for _, condition := range pod.Status.Conditions {
+		if condition.Type == corev1.PodReady {
+			reported = append(reported, factOf(condition.Status))
 		}
 	}
 	return agreed(reported)
@@ -177,19 +162,21 @@ func PodReady(pod *corev1.Pod) facts.Fact {
 // complete lists whose every address could be read, and with a Machine API that works, or may work, those of the Machines
 // as well.
 func (c *conversion) claimAddresses() {
-	byNodes, allNodes := c.nodeAddresses()
-	allNodes = allNodes && c.allNodesKnown()
-	byMachines, allMachines := c.machineAddresses()
-	allMachines = c.s.MachineAPI.Fails() ||
-		allMachines && c.s.MachineAPI.Holds() && c.Objects.Machines.Complete.Holds() && c.Objects.OtherMachines.Complete.Holds()
+	var byNodes, byMachines claims
+	for _, n := range slices.Concat(c.Objects.Nodes.Items, c.Objects.OtherNodes.Items) {
+		byNodes.add(c.addresses("Node "+n.Name, n.Status.Addresses))
+	}
+	for _, m := range slices.Concat(c.Objects.Machines.Items, c.Objects.OtherMachines.Items) {
+		byMachines.add(c.addresses("Machine "+m.Name, m.Status.Addresses))
+	}
+	allNodes := !byNodes.unreadable && c.allNodesKnown()
+	allMachines := c.s.MachineAPI.Fails() ||
+		!byMachines.unreadable && c.s.MachineAPI.Holds() && c.Objects.Machines.Complete.Holds() && c.Objects.OtherMachines.Complete.Holds()
 	for i := range c.s.Members {
 		m := &c.s.Members[i]
-		claimed := func(by map[netip.Addr]bool) bool {
-			return slices.ContainsFunc(m.PeerAddresses, func(a netip.Addr) bool { return by[a] })
-		}
 		switch {
 		case len(m.PeerAddresses) == 0:
-		case claimed(byNodes) || !c.s.MachineAPI.Fails() && claimed(byMachines):
+		case facts.Share(m.PeerAddresses, byNodes.addresses) || !c.s.MachineAPI.Fails() && facts.Share(m.PeerAddresses, byMachines.addresses):
 			m.AddressClaimed = facts.True
 		case allNodes && allMachines:
 			m.AddressClaimed = facts.False
@@ -198,32 +185,13 @@ func (c *conversion) claimAddresses() {
 	}
 }
 
-// nodeAddresses returns the addresses of all Nodes, and whether each could be read.
-func (c *conversion) nodeAddresses() (by map[netip.Addr]bool, readable bool) {
-	by, readable = map[netip.Addr]bool{}, true
-	for _, items := range [][]corev1.Node{c.Objects.Nodes.Items, c.Objects.OtherNodes.Items} {
-		for i := range items {
-			readable = c.note(by, "Node "+items[i].Name, items[i].Status.Addresses) && readable
-		}
-	}
-	return by, readable
+// claims are the addresses of all objects of a kind, and whether any could not be read.
+type claims struct {
+	addresses  []netip.Addr
+	unreadable bool
 }
 
-// machineAddresses returns the addresses of all Machines, and whether each could be read.
-func (c *conversion) machineAddresses() (by map[netip.Addr]bool, readable bool) {
-	by, readable = map[netip.Addr]bool{}, true
-	for _, items := range [][]machinev1beta1.Machine{c.Objects.Machines.Items, c.Objects.OtherMachines.Items} {
-		for i := range items {
-			readable = c.note(by, "Machine "+items[i].Name, items[i].Status.Addresses) && readable
-		}
-	}
-	return by, readable
-}
-
-func (c *conversion) note(by map[netip.Addr]bool, object string, addresses []corev1.NodeAddress) (readable bool) {
-	parsed, readable := c.addresses(object, internalIPs(addresses))
-	for _, addr := range parsed {
-		by[addr] = true
-	}
-	return readable
+func (c *claims) add(addresses []netip.Addr, unreadable bool) {
+	c.addresses = append(c.addresses, addresses...)
+	c.unreadable = c.unreadable || unreadable
 }

@@ -1,6 +1,9 @@
 package observe
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
@@ -21,24 +24,20 @@ type Observation struct {
 // NamedNodes returns the names of Nodes that members, control-plane Machines and API servers refer to, each once and in
 // order. Whether these exist matters even if they are no control-plane Nodes.
 func NamedNodes(objects Objects, etcd Etcd) []facts.NodeName {
-	names := map[string]bool{}
+	names := map[facts.NodeName]bool{}
 	for _, m := range etcd.Members {
-		names[m.Name] = true
+		names[facts.NodeName(m.Name)] = true
 	}
 	for i := range objects.Machines.Items {
 		if m := &objects.Machines.Items[i]; IsControlPlaneMachine(m.Labels) && m.Status.NodeRef != nil {
-			names[m.Status.NodeRef.Name] = true
+			names[facts.NodeName(m.Status.NodeRef.Name)] = true
 		}
 	}
 	if objects.KubeAPIServer.Exists.Holds() {
 		for _, s := range objects.KubeAPIServer.Value.Status.NodeStatuses {
-			names[s.NodeName] = true
+			names[facts.NodeName(s.NodeName)] = true
 		}
 	}
 	delete(names, "")
-	var sorted []facts.NodeName
-	for _, name := range sortedKeys(names) {
-		sorted = append(sorted, facts.NodeName(name))
-	}
-	return sorted
+	return slices.Sorted(maps.Keys(names))
 }

@@ -25,12 +25,7 @@ const (
 	machineNamespace   = "openshift-machine-api"
 	apiServerNamespace = "openshift-kube-apiserver"
 	systemNamespace    = "kube-system"
-
-	masterLabel = "node-role.kubernetes.io/master"
 )
-
-// nodeLabels are those of the control plane (rule R11). A label selector has no "or" between keys, so each has a cache.
-var nodeLabels = []string{masterLabel, "node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/arbiter"}
 
 // caches are everything that is cached.
 type caches struct {
@@ -103,7 +98,8 @@ func (o *Observer) newCaches() caches {
 		o.OpenShiftMachine, o.OpenShiftMachine.MachineV1beta1().Machines(machineNamespace), func(m *machinev1beta1.Machine) any {
 			return o.factsOf(observe.Objects{Machines: observe.Listed([]machinev1beta1.Machine{*m})})
 		})
-	for _, label := range nodeLabels {
+	// A label selector has no "or" between keys, so each label has a cache.
+	for _, label := range observe.ControlPlaneLabels {
 		nodes := newCached(o, &c, "Nodes with label "+label, corev1.SchemeGroupVersion.WithResource("nodes"), byLabel(label),
 			o.Kubernetes, core.Nodes(), func(n *corev1.Node) any {
 				return o.factsOf(observe.Objects{Nodes: observe.Listed([]corev1.Node{*n})})
@@ -120,7 +116,7 @@ func (o *Observer) newCaches() caches {
 	c.pods = newCached(o, &c, "pods of etcd, its guards and installers", corev1.SchemeGroupVersion.WithResource("pods"), byLabel("app in (etcd,guard,installer)"),
 		o.Kubernetes, core.Pods(etcdNamespace), func(p *corev1.Pod) any {
 			// A pod of etcd is read together with its Node, an installer pod with the status of its Node.
-			node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: strings.TrimPrefix(p.Name, "etcd-"), Labels: map[string]string{masterLabel: ""}}}
+			node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: strings.TrimPrefix(p.Name, "etcd-"), Labels: map[string]string{observe.ControlPlaneLabels[0]: ""}}}
 			etcd := &operatorv1.Etcd{Status: operatorv1.EtcdStatus{StaticPodOperatorStatus: operatorv1.StaticPodOperatorStatus{
 				NodeStatuses: []operatorv1.NodeStatus{{NodeName: p.Spec.NodeName}},
 			}}}
