@@ -2,6 +2,7 @@ package live
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -25,56 +26,32 @@ const (
 // observed at once and not at the next regular pass. No fact is made of it.
 type attendance struct {
 	*Observer
-	// served has the latest voters that served, and is empty when they have been taken.
-	served chan voters
+	// ctx is that of Start; nil before.
+	ctx context.Context
+	// attended has a key for each member that is.
+	attended sync.Map
 
-	mu       sync.Mutex
-	attended map[string]bool
+	mu sync.Mutex
 	// patience is for how long each member must be attended next time.
 	patience map[string]time.Duration
 }
 
-// voters are some members of a list.
-type voters struct {
-	list    etcdclient.MemberList
-	members []etcdclient.Member
-}
-
 func newAttendance(o *Observer) *attendance {
-	return &attendance{Observer: o, served: make(chan voters, 1), attended: map[string]bool{}, patience: map[string]time.Duration{}}
+	return &attendance{Observer: o, patience: map[string]time.Duration{}}
 }
 
-// attend asks for the attendance of all voters that just served. It is for one caller at a time.
+// attend begins to attend the voters that just served, and are not attended yet.
 func (a *attendance) attend(list etcdclient.MemberList, probes []etcdclient.Probe) {
 	a.forgetOthers(list.Members)
-	served := voters{list: list}
+	if a.ctx == nil || a.ctx.Err() != nil {
+		return
+	}
 	for _, p := range probes {
-		if p.Err == nil && !p.Learner {
-			served.members = append(served.members, p.Member)
+		if p.Err != nil || p.Learner {
+			continue
 		}
-	}
-	select {
-	case <-a.served:
-	default:
-	}
-	a.served <- served
-}
-
-// run attends until ctx ends, and returns when it has left all members.
-func (a *attendance) run(ctx context.Context) {
-	var stays sync.WaitGroup
-	defer stays.Wait()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case served := <-a.served:
-			for i := range served.members {
-				m := &served.members[i]
-				if a.begin(m) {
-					stays.Go(func() { a.stay(ctx, &served.list, m) })
-				}
-			}
+		if _, already := a.attended.LoadOrStore(attendedAs(&p.Member), true); !already {
+			go a.stay(a.ctx, &list, &p.Member)
 		}
 	}
 }
@@ -88,21 +65,16 @@ func (a *attendance) stay(ctx context.Context, list *etcdclient.MemberList, m *e
 		return
 	}
 	klog.FromContext(ctx).V(2).Info("A member is not attended any more", "member", m.ID, "name", m.Name, "begun", !begun.IsZero(), "why", err.Error())
-	if !begun.IsZero() {
-		lasted := a.Clock.Since(begun)
-		if wait := a.patienceWith(m, lasted) - lasted; wait > 0 {
-			timer := a.Clock.NewTimer(wait)
-			defer timer.Stop()
-			select {
-			case <-ctx.Done():
-				return
-			case <-timer.C():
-			}
-		}
+	if begun.IsZero() {
+		a.attended.Delete(attendedAs(m))
+		return
 	}
-	a.end(m)
-	if !begun.IsZero() {
-		a.changed()
+	lasted := a.Clock.Since(begun)
+	select {
+	case <-ctx.Done():
+	case <-a.Clock.After(a.patienceWith(m, lasted) - lasted):
+		a.attended.Delete(attendedAs(m))
+		a.onChange()
 	}
 }
 
@@ -123,32 +95,9 @@ func (a *attendance) patienceWith(m *etcdclient.Member, lasted time.Duration) ti
 func (a *attendance) forgetOthers(members []etcdclient.Member) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	patience := map[string]time.Duration{}
-	for i := range members {
-		key := attendedAs(&members[i])
-		if p, known := a.patience[key]; known {
-			patience[key] = p
-		}
-	}
-	a.patience = patience
-}
-
-// begin reports whether a member is not attended yet, and says that it is.
-func (a *attendance) begin(m *etcdclient.Member) bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	key := attendedAs(m)
-	if a.attended[key] {
-		return false
-	}
-	a.attended[key] = true
-	return true
-}
-
-func (a *attendance) end(m *etcdclient.Member) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	delete(a.attended, attendedAs(m))
+	maps.DeleteFunc(a.patience, func(key string, _ time.Duration) bool {
+		return !slices.ContainsFunc(members, func(m etcdclient.Member) bool { return attendedAs(&m) == key })
+	})
 }
 
 // attendedAs returns a key that differs between members, and changes when a member's address does.

@@ -4,19 +4,18 @@ import (
 	"context"
 	"fmt"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/tools/cache"
 	"k8s.io/klog/v2"
-	"k8s.io/utils/clock"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
@@ -30,8 +29,16 @@ const (
 	patience = 30 * time.Second
 )
 
-// source says where the objects of a cache come from.
-type source[T any] struct {
+// anyCache is a cached of whatever kind.
+type anyCache interface {
+	run(context.Context)
+	known() bool
+	reread(context.Context) reading
+}
+
+// cached holds the objects of one kind that a selection names.
+type cached[T any] struct {
+	observer *Observer
 	// what names them in errors: "Machines of the control plane".
 	what string
 	kind schema.GroupVersionResource
@@ -39,31 +46,10 @@ type source[T any] struct {
 	selection metav1.ListOptions
 	list      func(context.Context, metav1.ListOptions) (runtime.Object, error)
 	watch     func(context.Context, metav1.ListOptions) (watch.Interface, error)
-	// client is what list and watch ask; it may say that it does not know how to stream a list.
-	client any
 	// facts returns what the operator uses of an object. A change that leaves it alone wakes nobody.
 	facts func(*T) any
-	// trim drops what nobody reads; nil for nothing.
-	trim func(*T)
 	// steady kinds hardly ever change, so the API server answers for the watch only every now and then: see reread.
 	steady bool
-}
-
-// builtIn kinds are served by every API server.
-func (s *source[T]) builtIn() bool {
-	switch s.kind.Group {
-	case "", "policy":
-		return true
-	}
-	return false
-}
-
-// cached holds the objects of one source.
-type cached[T any] struct {
-	source[T]
-	discovery discovery.ServerResourcesInterface
-	clock     clock.Clock
-	changed   func()
 
 	mu sync.Mutex
 	// begun is when the cache was started.
@@ -78,6 +64,9 @@ type cached[T any] struct {
 	proved time.Time
 }
 
+// builtIn kinds are served by every API server.
+func (c *cached[T]) builtIn() bool { return c.kind.Group == "" || c.kind.Group == "policy" }
+
 // read returns the objects and whether they are all. Objects come even from a cache that does not know whether they are
 // still there. The error says why that is unknown.
 func (c *cached[T]) read() ([]T, facts.Fact, error) {
@@ -91,9 +80,7 @@ func (c *cached[T]) read() ([]T, facts.Fact, error) {
 	}
 	var items []T
 	for _, item := range c.informer.GetStore().List() {
-		if object, ok := item.(*T); ok {
-			items = append(items, *object)
-		}
+		items = append(items, *item.(*T))
 	}
 	if c.failure != nil {
 		return items, facts.Unknown, fmt.Errorf("watch %s: %w", c.what, c.failure)
@@ -113,7 +100,7 @@ func (c *cached[T]) notSynced() error {
 	switch {
 	case c.failure != nil:
 		return fmt.Errorf("list %s: %w", c.what, c.failure)
-	case c.begun.IsZero() || c.clock.Since(c.begun) < patience:
+	case c.begun.IsZero() || c.observer.Clock.Since(c.begun) < patience:
 		return nil
 	}
 	return fmt.Errorf("list %s: the list has not come within %s", c.what, patience)
@@ -122,7 +109,7 @@ func (c *cached[T]) notSynced() error {
 // run keeps the cache until ctx ends.
 func (c *cached[T]) run(ctx context.Context) {
 	c.mu.Lock()
-	c.begun = c.clock.Now()
+	c.begun = c.observer.Clock.Now()
 	c.mu.Unlock()
 	for ctx.Err() == nil {
 		pause := retry
@@ -132,12 +119,10 @@ func (c *cached[T]) run(ctx context.Context) {
 		case facts.False:
 			pause = askAgain
 		}
-		timer := c.clock.NewTimer(pause)
 		select {
 		case <-ctx.Done():
-		case <-timer.C():
+		case <-c.observer.Clock.After(pause):
 		}
-		timer.Stop()
 	}
 }
 
@@ -152,25 +137,20 @@ func (c *cached[T]) discover() facts.Fact {
 	c.served, c.failure = served, err
 	c.mu.Unlock()
 	if before != served {
-		c.changed()
+		c.observer.onChange()
 	}
 	return served
 }
 
 func (c *cached[T]) ask() (facts.Fact, error) {
-	known, err := c.discovery.ServerResourcesForGroupVersion(c.kind.GroupVersion().String())
+	known, err := c.observer.Kubernetes.Discovery().ServerResourcesForGroupVersion(c.kind.GroupVersion().String())
 	if apierrors.IsNotFound(err) {
 		return facts.False, nil
 	}
 	if err != nil {
 		return facts.Unknown, fmt.Errorf("ask whether %s is served: %w", c.kind.GroupResource(), err)
 	}
-	for _, resource := range known.APIResources {
-		if resource.Name == c.kind.Resource {
-			return facts.True, nil
-		}
-	}
-	return facts.False, nil
+	return facts.Known(slices.ContainsFunc(known.APIResources, func(r metav1.APIResource) bool { return r.Name == c.kind.Resource })), nil
 }
 
 // follow lists and watches until ctx ends or the kind turns out not to be served any more.
@@ -185,14 +165,14 @@ func (c *cached[T]) follow(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 		case <-informer.HasSyncedChecker().Done():
-			c.changed()
+			c.observer.onChange()
 		}
 	}()
 	informer.RunWithContext(ctx)
 	c.mu.Lock()
 	c.informer, c.served = nil, facts.Unknown
 	c.mu.Unlock()
-	c.changed()
+	c.observer.onChange()
 }
 
 func (c *cached[T]) newInformer(notServed func()) cache.SharedIndexInformer {
@@ -201,12 +181,11 @@ func (c *cached[T]) newInformer(notServed func()) cache.SharedIndexInformer {
 			return
 		}
 		c.mu.Lock()
-		recovered := c.failure != nil && err == nil
-		failed := c.failure == nil && err != nil
+		failedBefore := c.failure != nil
 		c.failure = err
 		c.mu.Unlock()
-		if recovered || failed {
-			c.changed()
+		if failedBefore != (err != nil) {
+			c.observer.onChange()
 		}
 		if apierrors.IsNotFound(err) && !c.builtIn() {
 			notServed()
@@ -224,10 +203,9 @@ func (c *cached[T]) newInformer(notServed func()) cache.SharedIndexInformer {
 			return w, err
 		},
 	}
-	object, _ := any(new(T)).(runtime.Object)
-	informer := cache.NewSharedIndexInformer(cache.ToListWatcherWithWatchListSemantics(lw, c.client), object, 0, cache.Indexers{})
+	informer := cache.NewSharedIndexInformer(lw, any(new(T)).(runtime.Object), 0, cache.Indexers{})
 	// These fail only for an informer that runs already, or has stopped.
-	_ = informer.SetTransform(c.transform)
+	_ = informer.SetTransform(trim)
 	_ = informer.SetWatchErrorHandlerWithContext(c.log)
 	_, _ = informer.AddEventHandler(c)
 	return informer
@@ -243,37 +221,31 @@ func (c *cached[T]) selecting(options metav1.ListOptions) metav1.ListOptions {
 	return options
 }
 
-// transform drops what nobody reads before it is kept.
-func (c *cached[T]) transform(item any) (any, error) {
-	if accessor, err := meta.Accessor(item); err == nil {
-		accessor.SetManagedFields(nil)
+// trim drops what nobody reads before an object is kept, such as the longest lists of a Node.
+func trim(item any) (any, error) {
+	if object, ok := item.(metav1.Object); ok {
+		object.SetManagedFields(nil)
 	}
-	if object, ok := item.(*T); ok && c.trim != nil {
-		c.trim(object)
+	if n, ok := item.(*corev1.Node); ok {
+		n.Status.Images, n.Status.VolumesInUse, n.Status.VolumesAttached = nil, nil, nil
 	}
 	return item, nil
 }
 
 // OnAdd implements cache.ResourceEventHandler.
-func (c *cached[T]) OnAdd(any, bool) { c.changed() }
+func (c *cached[T]) OnAdd(any, bool) { c.observer.onChange() }
 
 // OnUpdate implements cache.ResourceEventHandler.
 func (c *cached[T]) OnUpdate(before, after any) {
-	old, okOld := before.(*T)
-	now, okNow := after.(*T)
-	if !okOld || !okNow || !reflect.DeepEqual(c.identity(old), c.identity(now)) || !reflect.DeepEqual(c.facts(old), c.facts(now)) {
-		c.changed()
+	if identity(before.(metav1.Object)) != identity(after.(metav1.Object)) || !reflect.DeepEqual(c.facts(before.(*T)), c.facts(after.(*T))) {
+		c.observer.onChange()
 	}
 }
 
 // OnDelete implements cache.ResourceEventHandler.
-func (c *cached[T]) OnDelete(any) { c.changed() }
+func (c *cached[T]) OnDelete(any) { c.observer.onChange() }
 
 // identity returns a key that differs between objects of the same name, and changes when the object's deletion begins.
-func (c *cached[T]) identity(object *T) any {
-	accessor, err := meta.Accessor(object)
-	if err != nil {
-		return nil
-	}
-	return [...]any{accessor.GetUID(), accessor.GetDeletionTimestamp() != nil}
+func identity(object metav1.Object) any {
+	return [...]any{object.GetUID(), object.GetDeletionTimestamp() != nil}
 }

@@ -22,7 +22,7 @@ type observation struct {
 	// configs are the Observer's of the one before, and then those of this one.
 	configs map[string]*corev1.ConfigMap
 	// reread holds what was read anew, by cache; nil when caches are read.
-	reread map[any]reading
+	reread map[anyCache]reading
 }
 
 // Observe reads the cluster once. It takes as long as etcd's slowest member and the live reads do, each of which has a
@@ -34,7 +34,7 @@ func (o *Observer) Observe(ctx context.Context) observe.Observation {
 	l.readCaches()
 	l.readBeyondCaches(ctx)
 	o.configs = l.configs
-	seen, problems := observe.Snapshot(l.pass(), o.memory)
+	seen, problems := observe.Snapshot(l.pass(), o.Memory)
 	l.Snapshot = seen
 	l.report(problems...)
 	slices.SortFunc(l.Faults, func(a, b error) int { return cmp.Compare(a.Error(), b.Error()) })

@@ -3,7 +3,6 @@ package live
 import (
 	"context"
 	"slices"
-	"sync"
 	"time"
 
 	configclient "github.com/openshift/client-go/config/clientset/versioned"
@@ -43,56 +42,39 @@ type Observer struct {
 	Config
 	caches
 	attendance *attendance
-	memory     *observe.Memory
 	// configs are the ConfigMaps config-<revision> that API servers run; they never change.
-	configs map[string]*corev1.ConfigMap
-
-	mu        sync.Mutex
-	listeners []func()
+	configs  map[string]*corev1.ConfigMap
+	onChange func()
 }
 
 // New returns an Observer that has read nothing yet.
 func New(config Config) *Observer {
-	o := &Observer{Config: config, memory: config.Memory, configs: map[string]*corev1.ConfigMap{}}
-	if o.memory == nil {
-		o.memory = observe.NewMemory(config.Clock.Now)
+	if config.Memory == nil {
+		config.Memory = observe.NewMemory(config.Clock.Now)
 	}
+	o := &Observer{Config: config, onChange: func() {}}
 	o.caches, o.attendance = o.newCaches(), newAttendance(o)
 	return o
 }
 
 // OnChange registers changed. It is called when an object changes in something that a Snapshot holds or the operator obeys, when a
 // cache begins or ceases to know its objects, and when a voter that served is gone.
-// Heartbeats and other changes that carry no fact call nobody. changed must return quickly; call OnChange before Start.
-func (o *Observer) OnChange(changed func()) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	o.listeners = append(o.listeners, changed)
-}
-
-func (o *Observer) changed() {
-	o.mu.Lock()
-	listeners := o.listeners
-	o.mu.Unlock()
-	for _, changed := range listeners {
-		changed()
-	}
-}
+// Heartbeats and other changes that carry no fact call nobody. changed must return quickly; call OnChange once, before Start.
+func (o *Observer) OnChange(changed func()) { o.onChange = changed }
 
 // Start fills the caches and keeps them until ctx ends, and so long attends the voters that serve. It returns at once; what a
 // cache does not know yet is unknown.
 func (o *Observer) Start(ctx context.Context) {
-	go o.attendance.run(ctx)
-	for _, run := range o.runs {
-		go run(ctx)
+	o.attendance.ctx = ctx
+	for _, c := range o.all {
+		go c.run(ctx)
 	}
 }
 
 // WaitForCaches returns when all caches know their objects, or that there are none, and at the latest when ctx ends. A
-// pass made before that is safe, but reports that everything is unknown. It reports whether all do.
-func (o *Observer) WaitForCaches(ctx context.Context) bool {
-	err := wait.PollUntilContextCancel(ctx, 50*time.Millisecond, true, func(context.Context) (bool, error) {
-		return !slices.ContainsFunc(o.known, func(known func() bool) bool { return !known() }), nil
+// pass made before that is safe, but reports that everything is unknown.
+func (o *Observer) WaitForCaches(ctx context.Context) {
+	_ = wait.PollUntilContextCancel(ctx, 50*time.Millisecond, true, func(context.Context) (bool, error) {
+		return !slices.ContainsFunc(o.all, func(c anyCache) bool { return !c.known() }), nil
 	})
-	return err == nil
 }

@@ -52,20 +52,20 @@ func (o *Observer) Reread(ctx context.Context, etcd observe.Etcd, judged *facts.
 }
 
 // askAll asks for the objects of all caches at the same time.
-func (o *Observer) askAll(ctx context.Context) map[any]reading {
+func (o *Observer) askAll(ctx context.Context) map[anyCache]reading {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	var (
 		all     sync.WaitGroup
 		mu      sync.Mutex
-		reading = map[any]reading{}
+		reading = map[anyCache]reading{}
 	)
-	for _, ask := range o.ask {
+	for _, c := range o.judged {
 		all.Go(func() {
-			of, now := ask(ctx)
+			now := c.reread(ctx)
 			mu.Lock()
 			defer mu.Unlock()
-			reading[of] = now
+			reading[c] = now
 		})
 	}
 	all.Wait()
@@ -75,16 +75,13 @@ func (o *Observer) askAll(ctx context.Context) map[any]reading {
 // recall takes from a pass what a single observation cannot say: durations, and the desired size as it was last readable (rule
 // R1.3).
 func recall(seen, judged *facts.Snapshot) {
-	lasted := map[facts.MemberID]*facts.Member{}
-	for i := range judged.Members {
-		lasted[judged.Members[i].ID] = &judged.Members[i]
+	lasted := map[facts.MemberID]facts.Member{}
+	for _, m := range judged.Members {
+		lasted[m.ID] = m
 	}
 	for i := range seen.Members {
 		m := &seen.Members[i]
 		before := lasted[m.ID]
-		if before == nil {
-			before = &facts.Member{}
-		}
 		m.UnhealthyFor, m.StalledFor, m.UnclaimedFor = before.UnhealthyFor, before.StalledFor, before.UnclaimedFor
 	}
 	if !seen.Desired.Known() {
@@ -104,47 +101,44 @@ func contents[T any](l *observation, c *cached[T]) ([]T, facts.Fact, error) {
 
 // reread lists the objects live, unless they are of a steady kind, and its watch was right a moment ago: half of all requests
 // during a replacement were for settings that nobody had changed. A kind that is not served is answered with "not found".
-func (c *cached[T]) reread(ctx context.Context) (any, reading) {
+func (c *cached[T]) reread(ctx context.Context) reading {
 	c.mu.Lock()
-	proved := c.steady && c.clock.Since(c.proved) < steadyFor
+	proved := c.steady && c.observer.Clock.Since(c.proved) < steadyFor
 	c.mu.Unlock()
 	if proved {
 		if items, complete, _ := c.read(); complete.Holds() {
-			return c, reading{items: items, complete: complete}
+			return reading{items: items, complete: complete}
 		}
 	}
-	began := c.clock.Now()
+	began := c.observer.Clock.Now()
 	list, err := c.list(ctx, c.selecting(metav1.ListOptions{}))
 	switch {
 	case apierrors.IsNotFound(err) && !c.builtIn():
-		return c, reading{complete: facts.False}
+		return reading{complete: facts.False}
 	case err != nil:
-		return c, reading{err: fmt.Errorf("list %s: %w", c.what, err)}
+		return reading{err: fmt.Errorf("list %s: %w", c.what, err)}
 	}
 	objects, err := meta.ExtractList(list)
 	if err != nil {
-		return c, reading{err: fmt.Errorf("list %s: %w", c.what, err)}
+		return reading{err: fmt.Errorf("list %s: %w", c.what, err)}
 	}
-	items := make([]T, 0, len(objects))
-	for _, object := range objects {
-		if item, ok := object.(any).(*T); ok {
-			items = append(items, *item)
-		}
+	items := make([]T, len(objects))
+	for i, object := range objects {
+		items[i] = *any(object).(*T)
 	}
 	if known, _, _ := c.read(); slices.Equal(versions(known), versions(items)) {
 		c.mu.Lock()
 		c.proved = began
 		c.mu.Unlock()
 	}
-	return c, reading{items: items, complete: facts.True}
+	return reading{items: items, complete: facts.True}
 }
 
 func versions[T any](items []T) []string {
 	var all []string
 	for i := range items {
-		if object, err := meta.Accessor(&items[i]); err == nil {
-			all = append(all, string(object.GetUID())+object.GetResourceVersion())
-		}
+		object := any(&items[i]).(metav1.Object)
+		all = append(all, string(object.GetUID())+object.GetResourceVersion())
 	}
 	slices.Sort(all)
 	return all

@@ -44,11 +44,8 @@ type caches struct {
 	etcdBackups            *cached[operatorv1alpha1.EtcdBackup]
 	backups                *cached[configv1alpha1.Backup]
 
-	runs []func(context.Context)
-	// known has one function for each cache. It reports whether the cache knows its objects, or that there are none.
-	known []func() bool
-	// ask have the API server list the objects of one cache each.
-	ask []func(context.Context) (of any, now reading)
+	// all are the caches above, judged those on which decisions rest.
+	all, judged []anyCache
 }
 
 // newCaches names each source once, with the facts in it: by the conversion itself wherever one object alone is enough
@@ -61,28 +58,28 @@ func (o *Observer) newCaches() caches {
 		core     = o.Kubernetes.CoreV1()
 	)
 	c.clusterVersion = newCached(o, &c, "ClusterVersion version", configv1.GroupVersion.WithResource("clusterversions"), byName("version"),
-		o.OpenShiftConfig, config.ClusterVersions(), func(v *configv1.ClusterVersion) any {
+		config.ClusterVersions(), func(v *configv1.ClusterVersion) any {
 			return v.Status.Capabilities.EnabledCapabilities
 		})
 	c.infrastructure = newCached(o, &c, "Infrastructure cluster", configv1.GroupVersion.WithResource("infrastructures"), byName("cluster"),
-		o.OpenShiftConfig, config.Infrastructures(), func(i *configv1.Infrastructure) any {
+		config.Infrastructures(), func(i *configv1.Infrastructure) any {
 			return o.factsOf(observe.Objects{Infrastructure: observe.Found(i)})
 		})
 	c.network = newCached(o, &c, "Network cluster", configv1.GroupVersion.WithResource("networks"), byName("cluster"),
-		o.OpenShiftConfig, config.Networks(), func(n *configv1.Network) any { return n.Status.ServiceNetwork })
+		config.Networks(), func(n *configv1.Network) any { return n.Status.ServiceNetwork })
 	c.clusterOperator = newCached(o, &c, "ClusterOperator etcd", configv1.GroupVersion.WithResource("clusteroperators"), byName("etcd"),
-		o.OpenShiftConfig, config.ClusterOperators(), func(op *configv1.ClusterOperator) any {
+		config.ClusterOperators(), func(op *configv1.ClusterOperator) any {
 			return o.factsOf(observe.Objects{ClusterOperator: observe.Found(op)})
 		})
 	c.etcd = newCached(o, &c, "Etcd cluster", operatorv1.GroupVersion.WithResource("etcds"), byName("cluster"),
-		o.OpenShiftOperator, operator.Etcds(), func(e *operatorv1.Etcd) any {
+		operator.Etcds(), func(e *operatorv1.Etcd) any {
 			// The generation counts changes of all that a person or an observer of configuration writes. The condition
 			// about the external etcd is read for one topology only.
 			dual := &configv1.Infrastructure{Status: configv1.InfrastructureStatus{ControlPlaneTopology: configv1.DualReplicaTopologyMode}}
 			return [...]any{e.Generation, o.factsOf(observe.Objects{Infrastructure: observe.Found(dual), Etcd: observe.Found(e)})}
 		})
 	c.kubeAPIServer = newCached(o, &c, "KubeAPIServer cluster", operatorv1.GroupVersion.WithResource("kubeapiservers"), byName("cluster"),
-		o.OpenShiftOperator, operator.KubeAPIServers(), func(k *operatorv1.KubeAPIServer) any {
+		operator.KubeAPIServers(), func(k *operatorv1.KubeAPIServer) any {
 			revisions := map[string]int32{}
 			for _, status := range k.Status.NodeStatuses {
 				revisions[status.NodeName] = status.CurrentRevision
@@ -90,31 +87,29 @@ func (o *Observer) newCaches() caches {
 			return revisions
 		})
 	c.controlPlaneMachineSet = newCached(o, &c, "ControlPlaneMachineSet cluster", machinev1.GroupVersion.WithResource("controlplanemachinesets"), byName("cluster"),
-		o.OpenShiftMachine, o.OpenShiftMachine.MachineV1().ControlPlaneMachineSets(machineNamespace), func(s *machinev1.ControlPlaneMachineSet) any {
+		o.OpenShiftMachine.MachineV1().ControlPlaneMachineSets(machineNamespace), func(s *machinev1.ControlPlaneMachineSet) any {
 			return [...]any{s.Spec.State, s.Spec.Replicas}
 		})
 	c.machines = newCached(o, &c, "Machines of the control plane", machinev1beta1.GroupVersion.WithResource("machines"),
 		byLabel("machine.openshift.io/cluster-api-machine-role in (master,arbiter)"),
-		o.OpenShiftMachine, o.OpenShiftMachine.MachineV1beta1().Machines(machineNamespace), func(m *machinev1beta1.Machine) any {
+		o.OpenShiftMachine.MachineV1beta1().Machines(machineNamespace), func(m *machinev1beta1.Machine) any {
 			return o.factsOf(observe.Objects{Machines: observe.Listed([]machinev1beta1.Machine{*m})})
 		})
 	// A label selector has no "or" between keys, so each label has a cache.
 	for _, label := range observe.ControlPlaneLabels {
-		nodes := newCached(o, &c, "Nodes with label "+label, corev1.SchemeGroupVersion.WithResource("nodes"), byLabel(label),
-			o.Kubernetes, core.Nodes(), func(n *corev1.Node) any {
+		c.nodes = append(c.nodes, newCached(o, &c, "Nodes with label "+label, corev1.SchemeGroupVersion.WithResource("nodes"), byLabel(label),
+			core.Nodes(), func(n *corev1.Node) any {
 				return o.factsOf(observe.Objects{Nodes: observe.Listed([]corev1.Node{*n})})
-			})
-		nodes.trim = trimNode
-		c.nodes = append(c.nodes, nodes)
+			}))
 	}
 	c.bootstrap = newCached(o, &c, "ConfigMap bootstrap", corev1.SchemeGroupVersion.WithResource("configmaps"), byName("bootstrap"),
-		o.Kubernetes, core.ConfigMaps(systemNamespace), func(m *corev1.ConfigMap) any {
+		core.ConfigMaps(systemNamespace), func(m *corev1.ConfigMap) any {
 			return o.factsOf(observe.Objects{Bootstrap: observe.Found(m)})
 		})
 	c.endpoints = newCached(o, &c, "ConfigMap etcd-endpoints", corev1.SchemeGroupVersion.WithResource("configmaps"), byName("etcd-endpoints"),
-		o.Kubernetes, core.ConfigMaps(etcdNamespace), func(m *corev1.ConfigMap) any { return [...]any{m.Data, m.Annotations[bootstrapAddress]} })
+		core.ConfigMaps(etcdNamespace), func(m *corev1.ConfigMap) any { return [...]any{m.Data, m.Annotations[bootstrapAddress]} })
 	c.pods = newCached(o, &c, "pods of etcd, its guards and installers", corev1.SchemeGroupVersion.WithResource("pods"), byLabel("app in (etcd,guard,installer)"),
-		o.Kubernetes, core.Pods(etcdNamespace), func(p *corev1.Pod) any {
+		core.Pods(etcdNamespace), func(p *corev1.Pod) any {
 			// A pod of etcd is read together with its Node, an installer pod with the status of its Node.
 			node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: strings.TrimPrefix(p.Name, "etcd-"), Labels: map[string]string{observe.ControlPlaneLabels[0]: ""}}}
 			etcd := &operatorv1.Etcd{Status: operatorv1.EtcdStatus{StaticPodOperatorStatus: operatorv1.StaticPodOperatorStatus{
@@ -123,18 +118,17 @@ func (o *Observer) newCaches() caches {
 			return o.factsOf(observe.Objects{Etcd: observe.Found(etcd), Nodes: observe.Listed([]corev1.Node{node}), Pods: observe.Listed([]corev1.Pod{*p})})
 		})
 	c.budget = newCached(o, &c, "PodDisruptionBudget etcd-guard-pdb", policyv1.SchemeGroupVersion.WithResource("poddisruptionbudgets"), byName("etcd-guard-pdb"),
-		o.Kubernetes, o.Kubernetes.PolicyV1().PodDisruptionBudgets(etcdNamespace), func(b *policyv1.PodDisruptionBudget) any {
+		o.Kubernetes.PolicyV1().PodDisruptionBudgets(etcdNamespace), func(b *policyv1.PodDisruptionBudget) any {
 			return o.factsOf(observe.Objects{Budget: observe.Found(b)})
 		})
 	c.clusterVersion.steady, c.infrastructure.steady, c.network.steady, c.clusterOperator.steady = true, true, true, true
 	c.kubeAPIServer.steady, c.controlPlaneMachineSet.steady, c.bootstrap.steady = true, true, true
 	// No decision rests on what follows, so nobody reads it live.
-	judged := c.ask
+	c.judged = c.all
 	c.etcdBackups = newCached(o, &c, "EtcdBackups", operatorv1alpha1.GroupVersion.WithResource("etcdbackups"), metav1.ListOptions{},
-		o.OpenShiftOperator, o.OpenShiftOperator.OperatorV1alpha1().EtcdBackups(), func(*operatorv1alpha1.EtcdBackup) any { return nil })
+		o.OpenShiftOperator.OperatorV1alpha1().EtcdBackups(), func(*operatorv1alpha1.EtcdBackup) any { return nil })
 	c.backups = newCached(o, &c, "Backups", configv1alpha1.GroupVersion.WithResource("backups"), metav1.ListOptions{},
-		o.OpenShiftConfig, o.OpenShiftConfig.ConfigV1alpha1().Backups(), func(b *configv1alpha1.Backup) any { return b.Spec })
-	c.ask = judged
+		o.OpenShiftConfig.ConfigV1alpha1().Backups(), func(b *configv1alpha1.Backup) any { return b.Spec })
 	return c
 }
 
@@ -142,16 +136,7 @@ func (o *Observer) newCaches() caches {
 func (o *Observer) factsOf(objects observe.Objects) any {
 	facts, problems := observe.Snapshot(
 		observe.Pass{Objects: objects, OperatorVersion: o.OperatorVersion, GuardOutdated: o.GuardOutdated}, observe.ElapsedMemory())
-	texts := make([]string, len(problems))
-	for i, problem := range problems {
-		texts[i] = problem.Error()
-	}
-	return [...]any{facts, texts}
-}
-
-// trimNode drops the longest lists of a Node: nobody here reads which images it has.
-func trimNode(n *corev1.Node) {
-	n.Status.Images, n.Status.VolumesInUse, n.Status.VolumesAttached = nil, nil, nil
+	return [...]any{facts, problems}
 }
 
 func byName(name string) metav1.ListOptions {
@@ -167,16 +152,13 @@ type lister[L runtime.Object] interface {
 }
 
 func newCached[T any, L runtime.Object](o *Observer, into *caches, what string, kind schema.GroupVersionResource,
-	selection metav1.ListOptions, client any, objects lister[L], facts func(*T) any) *cached[T] {
+	selection metav1.ListOptions, objects lister[L], facts func(*T) any) *cached[T] {
 	c := &cached[T]{
-		source: source[T]{
-			what: what, kind: kind, selection: selection, client: client, watch: objects.Watch, facts: facts,
-			list: func(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
-				return objects.List(ctx, options)
-			},
+		observer: o, what: what, kind: kind, selection: selection, watch: objects.Watch, facts: facts,
+		list: func(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
+			return objects.List(ctx, options)
 		},
-		discovery: o.Kubernetes.Discovery(), clock: o.Clock, changed: o.changed,
 	}
-	into.runs, into.known, into.ask = append(into.runs, c.run), append(into.known, c.known), append(into.ask, c.reread)
+	into.all = append(into.all, c)
 	return c
 }
