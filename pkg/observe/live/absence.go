@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/pager"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -103,13 +104,11 @@ func (l *observation) readOthers(ctx context.Context) {
 	unread := slices.DeleteFunc(observe.NamedNodes(l.Objects, l.Etcd), func(name facts.NodeName) bool {
 		return slices.ContainsFunc(seen.Nodes, func(n facts.Node) bool { return n.Name == name })
 	})
-	nodes, complete, err := readAll(ctx, l.Kubernetes.CoreV1().Nodes(), func(list *corev1.NodeList) []corev1.Node {
-		return slices.DeleteFunc(list.Items, func(n corev1.Node) bool {
-			return !hasAny(unclaimed, n.Status.Addresses) && !slices.Contains(unread, facts.NodeName(n.Name))
-		})
+	nodes, err := readAll(ctx, l.Kubernetes.CoreV1().Nodes(), func(n *corev1.Node) bool {
+		return hasAny(unclaimed, n.Status.Addresses) || slices.Contains(unread, facts.NodeName(n.Name))
 	})
-	l.Objects.OtherNodes.Complete = complete
-	for _, node := range nodes {
+	l.Objects.OtherNodes.Complete = nodes.Complete
+	for _, node := range nodes.Items {
 		if !slices.ContainsFunc(l.Objects.OtherNodes.Items, func(n corev1.Node) bool { return n.Name == node.Name }) {
 			l.Objects.OtherNodes.Items = append(l.Objects.OtherNodes.Items, node)
 		}
@@ -120,42 +119,32 @@ func (l *observation) readOthers(ctx context.Context) {
 	if !machinesMatter {
 		return
 	}
-	machines, complete, err := readAll(ctx, l.OpenShiftMachine.MachineV1beta1().Machines(machineNamespace), func(list *machinev1beta1.MachineList) []machinev1beta1.Machine {
-		return slices.DeleteFunc(list.Items, func(m machinev1beta1.Machine) bool { return !hasAny(unclaimed, m.Status.Addresses) })
+	l.Objects.OtherMachines, err = readAll(ctx, l.OpenShiftMachine.MachineV1beta1().Machines(machineNamespace), func(m *machinev1beta1.Machine) bool {
+		return hasAny(unclaimed, m.Status.Addresses)
 	})
-	l.Objects.OtherMachines = observe.List[machinev1beta1.Machine]{Complete: complete, Items: machines}
 	if err != nil {
 		l.report(fmt.Errorf("list all Machines in %s: %w", machineNamespace, err))
 	}
 }
 
-// listMeta is what every typed list has.
-type listMeta interface {
-	runtime.Object
-	GetContinue() string
-}
-
-// readAll reads a list to its end, page by page, and keeps what keep returns of each page.
-func readAll[T any, L listMeta](ctx context.Context, from lister[L], keep func(L) []T) ([]T, facts.Fact, error) {
+// readAll reads a list to its end, page by page, and returns the objects to keep.
+func readAll[T any, L runtime.Object](ctx context.Context, from lister[L], keep func(*T) bool) (observe.List[T], error) {
+	pages := pager.ListPager{PageSize: pageSize, PageFn: func(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
+		ctx, cancel := context.WithTimeout(ctx, readTimeout)
+		defer cancel()
+		return from.List(ctx, options)
+	}}
 	var kept []T
-	options := metav1.ListOptions{Limit: pageSize}
-	for {
-		page, err := readPage(ctx, from, options)
-		if err != nil {
-			return kept, facts.Unknown, err
+	err := pages.EachListItem(ctx, metav1.ListOptions{}, func(object runtime.Object) error {
+		if item := any(object).(*T); keep(item) {
+			kept = append(kept, *item)
 		}
-		kept = append(kept, keep(page)...)
-		options.Continue = page.GetContinue()
-		if options.Continue == "" {
-			return kept, facts.True, nil
-		}
+		return nil
+	})
+	if err != nil {
+		return observe.List[T]{Items: kept}, err
 	}
-}
-
-func readPage[L listMeta](ctx context.Context, from lister[L], options metav1.ListOptions) (L, error) {
-	ctx, cancel := context.WithTimeout(ctx, readTimeout)
-	defer cancel()
-	return from.List(ctx, options)
+	return observe.Listed(kept), nil
 }
 
 // hasAny reports whether an object has one of addresses, or one that cannot be read.

@@ -41,24 +41,23 @@ func (l *observation) readEtcd(ctx context.Context) {
 
 func (l *observation) listMembers(ctx context.Context) (etcdclient.MemberList, error) {
 	l.Endpoints = clientURLs(l.published())
-	if len(l.Endpoints) > 0 {
-		listed, err := l.Config.Etcd.MemberList(ctx, l.Endpoints)
-		if err == nil || ctx.Err() != nil {
-			return listed, err
-		}
-		more := without(clientURLs(l.nodeAddresses()), l.Endpoints)
-		if len(more) == 0 {
-			return listed, err
-		}
-		l.Endpoints = append(l.Endpoints, more...)
-		listed, second := l.Config.Etcd.MemberList(ctx, more)
-		if second != nil {
-			return listed, errors.Join(err, second)
-		}
-		return listed, nil
+	if len(l.Endpoints) == 0 {
+		l.Endpoints = clientURLs(l.nodeAddresses())
 	}
-	l.Endpoints = clientURLs(l.nodeAddresses())
-	return l.Config.Etcd.MemberList(ctx, l.Endpoints)
+	listed, err := l.Config.Etcd.MemberList(ctx, l.Endpoints)
+	if err == nil || ctx.Err() != nil {
+		return listed, err
+	}
+	more := slices.DeleteFunc(clientURLs(l.nodeAddresses()), func(url string) bool { return slices.Contains(l.Endpoints, url) })
+	if len(more) == 0 {
+		return listed, err
+	}
+	l.Endpoints = append(l.Endpoints, more...)
+	listed, second := l.Config.Etcd.MemberList(ctx, more)
+	if second != nil {
+		return listed, errors.Join(err, second)
+	}
+	return listed, nil
 }
 
 // published are the addresses that ConfigMap etcd-endpoints names. They are only asked, so that a cache which does not
@@ -101,10 +100,6 @@ func clientURLs(addresses []string) []string {
 	}
 	slices.Sort(urls)
 	return slices.Compact(urls)
-}
-
-func without(urls, others []string) []string {
-	return slices.DeleteFunc(urls, func(url string) bool { return slices.Contains(others, url) })
 }
 
 func convertProbe(p *etcdclient.Probe) observe.Probe {
