@@ -113,6 +113,28 @@ func TestWhatAHostWaitsForIsDegradedAfterAWhile(t *testing.T) {
 	h.want(degraded, operatorv1.ConditionTrue, reason.BackupWaitsForRoom, "node "+string(b.Node())+": the disk is full (to unblock: free space)")
 }
 
+func TestFreeSpaceThatDriftsWritesNoCondition(t *testing.T) {
+	h := newHarness(t)
+	h.after(0, a, b, c)
+	waits := func(after time.Duration, why reason.Reason, free int) {
+		f := reason.Finding{Reason: why, Have: free, Need: 900}
+		h.reported[b.Address().String()].Outcome = backup.Outcome{Reason: why, Message: f.Message(), Remedy: f.Unblock()}
+		h.after(after)
+	}
+	waits(pace, reason.BackupWaitsForRoom, 500)
+	waits(3*time.Hour, reason.BackupWaitsForRoom, 500)
+	before := h.etcd.Writes()
+	waits(pace, reason.BackupWaitsForRoom, 499)
+	h.want(degraded, operatorv1.ConditionTrue, reason.BackupWaitsForRoom, "500 MiB free")
+	if h.etcd.Writes() != before {
+		t.Error("conditions were written although the finding is the same")
+	}
+	waits(pace, reason.BackupFailed, 0)
+	if got := h.etcd.Condition(degraded); strings.Contains(got.Message, "MiB free") {
+		t.Errorf("the condition names a finding that has ended: %+v", got)
+	}
+}
+
 // D3.
 func TestTheHostWithTheNewestBackupSaysWhetherTheDatabaseFillsUp(t *testing.T) {
 	h := newHarness(t)

@@ -1,10 +1,8 @@
 package explanation
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
-	"regexp"
 	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
@@ -55,10 +53,6 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (result pass.Result)
 	return result
 }
 
-// moving matches what differs in each pass while a fault lasts, in messages that the document quotes: the local port of a failed
-// connection, the time at which a certificate was refused, and the room that a backup lacks. Each write goes to the etcd that is in trouble.
-var moving = regexp.MustCompile(`:\d+-(>|\\u003e)|current time \S+|\d+ MiB (of memory )?free, and it takes \d+`)
-
 // data returns the document about a pass, or nil if the one that is there says the same.
 func data(p *pass.Pass, existing map[string]string) (map[string]string, error) {
 	document := explain.New(explain.Input{Decisions: p.Decisions, Objects: p.Objects, Etcd: p.Etcd, Faults: p.Faults, Source: explain.SourceLive})
@@ -70,7 +64,7 @@ func data(p *pass.Pass, existing map[string]string) (map[string]string, error) {
 	// What cannot be read is written anew.
 	if json.Unmarshal([]byte(existing[explain.Key]), &before) == nil {
 		before.ObservedAt = document.ObservedAt
-		if same, err := before.JSON(); err == nil && bytes.Equal(moving.ReplaceAll(same, nil), moving.ReplaceAll(text, nil)) {
+		if same, err := before.JSON(); err == nil && pass.SayTheSame(string(same), string(text)) {
 			return nil, nil
 		}
 	}

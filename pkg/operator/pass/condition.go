@@ -3,6 +3,7 @@ package pass
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -52,6 +53,16 @@ func Sentence(f reason.Finding) string {
 		return f.Message()
 	}
 	return f.Message() + " (to unblock: " + unblock + ")"
+}
+
+// drifting matches what differs in each pass while a fault lasts: the local port of a failed connection, the time at which a
+// certificate was refused, and the room that a backup lacks.
+var drifting = regexp.MustCompile(`:\d+-(>|\\u003e)|current time \S+|\d+ MiB (of memory )?free, and it takes \d+`)
+
+// SayTheSame reports whether two texts, plain or JSON, differ at most in numbers that drift. Such a change is not worth a write,
+// which goes to the etcd that is in trouble.
+func SayTheSame(a, b string) bool {
+	return a == b || drifting.ReplaceAllString(a, "") == drifting.ReplaceAllString(b, "")
 }
 
 func (l Line) has() bool { return l.About.Reason != "" }

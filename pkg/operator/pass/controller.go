@@ -10,6 +10,7 @@ import (
 	operatorv1 "github.com/openshift/api/operator/v1"
 	applyoperatorv1 "github.com/openshift/client-go/operator/applyconfigurations/operator/v1"
 	"github.com/openshift/library-go/pkg/controller/factory"
+	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	"k8s.io/klog/v2"
 )
 
@@ -159,6 +160,11 @@ func (r *runner) conclude(ctx context.Context, p *Pass, result Result) {
 	r.progress = result.Progress
 	progress := slices.DeleteFunc(slices.Clone(r.progress), func(l Line) bool { return l.has() && slices.Contains(degraded, l) })
 	r.conditions = r.Conditions(p, append(SayErrors(failures...), degraded...), progress)
+	for i, c := range r.conditions {
+		if before := v1helpers.FindOperatorCondition(r.written, c.Type); before != nil && SayTheSame(before.Message, c.Message) {
+			r.conditions[i].Message = before.Message
+		}
+	}
 }
 
 // awaitNext asks for a pass once its time has come.
