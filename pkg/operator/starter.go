@@ -3,6 +3,9 @@ package operator
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"io"
+	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -95,11 +98,15 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	}
 	etcd := etcdclient.New(etcdclient.Config{TLS: etcdFiles})
 	defer etcd.Close()
-	record, err := openRecord(settings.Record)
-	if err != nil {
-		return err
+	var record io.Writer
+	if settings.Record != "" {
+		file, err := openRecord(settings.Record)
+		if err != nil {
+			return fmt.Errorf("open record of passes: %w", err)
+		}
+		defer file.Close()
+		record = file
 	}
-	defer record.Close()
 
 	guards, strips, defragmentations := guard.NewGuards(settings.OperatorImage), hook.NewStrips(cc.Clock), defrag.NewMemory(cc.Clock)
 	observer := live.New(live.Config{
@@ -109,7 +116,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
 	comparisons := compare.NewMemory(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))
 	loop := pass.NewLoop(pass.LoopConfig{
-		Observer: observer, Clock: cc.Clock, Record: record.writer(), HookBackOff: strips.HookBackOff,
+		Observer: observer, Clock: cc.Clock, Record: record, HookBackOff: strips.HookBackOff,
 		Remembered:      []func(*facts.Snapshot){defragmentations.AddFacts, comparisons.AddFacts},
 		HasCertificates: func(node facts.NodeName) bool { return installer.HasCertificates(operand.SecretLister(), node) },
 	})
@@ -154,6 +161,12 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	settings.Health.Watch(loop)
 	runAll(ctx, observer, loop, controllers)
 	return nil
+}
+
+// openRecord appends, so that an operator that is started again goes on in the same file. Only the operator's own user may read
+// what a cluster is made of.
+func openRecord(path string) (*os.File, error) {
+	return os.OpenFile(path, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 }
 
 // runAll returns when the loop and all controllers have ended.

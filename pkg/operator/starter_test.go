@@ -62,22 +62,19 @@ func TestARecordGoesOnWhereItEnded(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := record.writer().Write([]byte(line)); err != nil {
+		if _, err := record.WriteString(line); err != nil {
 			t.Fatal(err)
 		}
-		record.Close()
+		if err := record.Close(); err != nil {
+			t.Fatal(err)
+		}
 	}
 	if got, err := os.ReadFile(path); string(got) != "one\ntwo\n" || err != nil {
 		t.Errorf("got %q, %v", got, err)
 	}
 }
 
-func TestWithoutAPathNothingIsRecorded(t *testing.T) {
-	record, err := openRecord("")
-	if err != nil || record.writer() != nil {
-		t.Errorf("writer %v, error %v", record.writer(), err)
-	}
-	record.Close()
+func TestARecordThatCannotBeOpenedIsAnError(t *testing.T) {
 	if _, err := openRecord(filepath.Join(t.TempDir(), "none", "record")); err == nil {
 		t.Error("a path that cannot be opened is no error")
 	}

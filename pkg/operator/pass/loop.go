@@ -40,8 +40,7 @@ type Observer interface {
 type LoopConfig struct {
 	Observer Observer
 	Clock    clock.Clock
-	// Record receives each pass as one line of JSON, as DecodeRecords reads it, before anybody can act on the pass. Nil:
-	// nothing is recorded.
+	// Record receives each pass as one line of JSON, before anybody can act on the pass. Nil: nothing is recorded.
 	Record io.Writer
 	// HookBackOff reports whether it is too early to write the hook of a Machine again (rule R4.6). Nil: it never is.
 	HookBackOff func(machine facts.MachineName, uid string) bool
@@ -54,21 +53,20 @@ type LoopConfig struct {
 // Loop makes passes, one after the other, and publishes each. It implements Source.
 type Loop struct {
 	config LoopConfig
-	record *recorder
+	record recorder
 	wake   chan struct{}
 
-	mu              sync.Mutex
-	latest          *Pass
-	notify          []func()
-	began, finished time.Time
-	recordError     error
+	mu       sync.Mutex
+	latest   *Pass
+	notify   []func()
+	finished time.Time
 }
 
 var _ Source = (*Loop)(nil)
 
 // NewLoop returns a Loop that Run starts.
 func NewLoop(config LoopConfig) *Loop {
-	l := &Loop{config: config, record: newRecorder(config.Record), wake: make(chan struct{}, 1)}
+	l := &Loop{config: config, record: recorder{to: config.Record}, wake: make(chan struct{}, 1)}
 	config.Observer.OnChange(l.AskForPass)
 	return l
 }
@@ -79,30 +77,24 @@ func (l *Loop) Run(ctx context.Context) {
 	for ctx.Err() == nil {
 		began := l.config.Clock.Now()
 		pace := l.once(ctx)
-		if !l.sleep(ctx, Rest, nil) {
-			return
-		}
+		l.sleep(ctx, Rest, nil)
 		l.sleep(ctx, pace-l.config.Clock.Since(began), l.wake)
 	}
 }
 
-// sleep returns after d, or when wake or ctx ends it; it reports whether ctx has not ended.
-func (l *Loop) sleep(ctx context.Context, d time.Duration, wake <-chan struct{}) bool {
-	if d > 0 {
-		timer := l.config.Clock.NewTimer(d)
-		defer timer.Stop()
-		select {
-		case <-ctx.Done():
-		case <-wake:
-		case <-timer.C():
-		}
+// sleep returns after d, or when wake or ctx ends it.
+func (l *Loop) sleep(ctx context.Context, d time.Duration, wake <-chan struct{}) {
+	timer := l.config.Clock.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-ctx.Done():
+	case <-wake:
+	case <-timer.C():
 	}
-	return ctx.Err() == nil
 }
 
 // once makes a pass and returns how long after its beginning the next one is due.
 func (l *Loop) once(ctx context.Context) time.Duration {
-	l.begin()
 	// What changes from here on may not be seen by this pass, so it asks for another.
 	select {
 	case <-l.wake:
@@ -148,31 +140,19 @@ func (l *Loop) JudgeAgain(ctx context.Context, p *Pass) *Pass {
 	return now
 }
 
-func (l *Loop) begin() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.began = l.config.Clock.Now()
-}
-
-// publish records the pass first, so that nothing is done that is not in the record. A record that cannot be written
-// holds nothing up.
+// publish records the pass first, so that nothing is done that is not in the record.
 func (l *Loop) publish(ctx context.Context, p *Pass) {
 	logger := klog.FromContext(ctx)
-	err := l.record.write(&p.Decisions)
+	l.record.write(logger, &p.Decisions)
 	l.mu.Lock()
-	before, news := l.latest, l.recordError == nil
-	l.recordError = err
 	p.Number = 1
-	if before != nil {
-		p.Number = before.Number + 1
+	if l.latest != nil {
+		p.Number = l.latest.Number + 1
 	}
 	l.latest = p
 	l.finished = l.config.Clock.Now()
 	notify := l.notify
 	l.mu.Unlock()
-	if err != nil && news {
-		logger.Error(err, "Passes are not recorded")
-	}
 	logger.V(4).Info("Finished a pass", "number", p.Number, "membership", p.Membership.Reason, "faults", len(p.Faults))
 	for _, f := range notify {
 		f()
@@ -205,23 +185,9 @@ func (l *Loop) AskForPass() {
 	}
 }
 
-// LastBegan returns when the last pass began; the zero time before the first.
-func (l *Loop) LastBegan() time.Time {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.began
-}
-
 // LastFinished returns when the last pass was published; the zero time before the first.
 func (l *Loop) LastFinished() time.Time {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.finished
-}
-
-// RecordError returns why the last pass could not be recorded; nil if it could, or nothing is recorded.
-func (l *Loop) RecordError() error {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.recordError
 }

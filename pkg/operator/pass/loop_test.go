@@ -3,6 +3,7 @@ package pass_test
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -209,8 +210,8 @@ func TestPassesArePublishedInOrder(t *testing.T) {
 		if diff := cmp.Diff(decide.About(world.New(world.Deleting(world.A))), p.Decisions, cmpopts.EquateComparable(netip.Addr{})); diff != "" {
 			t.Errorf("unexpected decisions (-want +got):\n%s", diff)
 		}
-		if !loop.LastFinished().Equal(time.Now()) || !loop.LastBegan().Equal(time.Now()) {
-			t.Errorf("began %s, finished %s, want now", loop.LastBegan(), loop.LastFinished())
+		if !loop.LastFinished().Equal(time.Now()) {
+			t.Errorf("finished %s, want now", loop.LastFinished())
 		}
 	})
 }
@@ -218,10 +219,9 @@ func TestPassesArePublishedInOrder(t *testing.T) {
 func TestAPassThatHangsShowsAndEnds(t *testing.T) {
 	o := &observer{sees: world.New(), takes: time.Hour}
 	run(t, pass.LoopConfig{}, o, func(t *testing.T, loop *pass.Loop) {
-		began := time.Now()
 		after(pass.Limit - s)
-		if loop.Latest() != nil || !loop.LastBegan().Equal(began) || !loop.LastFinished().IsZero() {
-			t.Errorf("began %s, finished %s", loop.LastBegan(), loop.LastFinished())
+		if loop.Latest() != nil || !loop.LastFinished().IsZero() {
+			t.Errorf("finished %s", loop.LastFinished())
 		}
 		after(2 * s)
 		if p := loop.Latest(); p == nil {
@@ -260,15 +260,17 @@ func TestTheBackOffOfHooksReachesTheDecision(t *testing.T) {
 	})
 }
 
-// decoded returns the passes of a record.
-func decoded(t *testing.T, record string) ([]decide.Decisions, error) {
-	t.Helper()
-	var all []decide.Decisions
-	err := pass.DecodeRecords(strings.NewReader(record), func(d decide.Decisions) error {
-		all = append(all, d)
-		return nil
-	})
-	return all, err
+// decoded returns the passes of a record, and how many of its lines are not whole.
+func decoded(record string) (passes []decide.Decisions, torn int) {
+	for line := range strings.Lines(record) {
+		var d decide.Decisions
+		if json.Unmarshal([]byte(line), &d) != nil {
+			torn++
+			continue
+		}
+		passes = append(passes, d)
+	}
+	return passes, torn
 }
 
 func TestARecordShowsEachPassAsItWas(t *testing.T) {
@@ -289,9 +291,9 @@ func TestARecordShowsEachPassAsItWas(t *testing.T) {
 				synctest.Wait()
 				loop.AskForPass()
 				after(2 * s)
-				passes, err := decoded(t, record.String())
-				if err != nil || len(passes) != 2 {
-					t.Fatalf("%d passes, error %v; want 2", len(passes), err)
+				passes, torn := decoded(record.String())
+				if torn > 0 || len(passes) != 2 {
+					t.Fatalf("%d passes and %d torn lines, want 2 and none", len(passes), torn)
 				}
 				if rule := fmt.Sprintf(`"Rule":%q,"Reason":%q`, passes[1].Membership.Rule(), passes[1].Membership.Reason); !strings.Contains(record.String(), rule) {
 					t.Errorf("the record does not have %s", rule)
@@ -329,38 +331,18 @@ func TestARecordThatCannotBeWrittenHoldsNothingUp(t *testing.T) {
 	record := &flaky{}
 	o := &observer{sees: world.New()}
 	run(t, pass.LoopConfig{Record: record}, o, func(t *testing.T, loop *pass.Loop) {
-		for number, want := range []error{nil, io.ErrShortWrite, io.ErrClosedPipe, nil} {
+		for number := range 4 {
 			synctest.Wait()
 			if got := loop.Latest().Number; got != uint64(number+1) {
 				t.Fatalf("pass %d, want %d", got, number+1)
-			}
-			if got := loop.RecordError(); !errors.Is(got, want) {
-				t.Errorf("pass %d: got error %v, want %v", number+1, got, want)
 			}
 			loop.AskForPass()
 			after(pass.Rest)
 		}
 	})
-	passes, err := decoded(t, record.String())
-	if !errors.Is(err, pass.ErrTorn) || len(passes) != 3 {
-		t.Errorf("%d passes and error %v, want 3 and %v", len(passes), err, pass.ErrTorn)
-	}
-}
-
-func TestADecoderStopsWhenItIsToldTo(t *testing.T) {
-	enough := errors.New("enough")
-	calls := 0
-	err := pass.DecodeRecords(strings.NewReader("{}\n\n{}\n{}"), func(decide.Decisions) error {
-		if calls++; calls == 2 {
-			return enough
-		}
-		return nil
-	})
-	if !errors.Is(err, enough) || calls != 2 {
-		t.Errorf("%d calls and error %v", calls, err)
-	}
-	if passes, err := decoded(t, "{}\n{}"); err != nil || len(passes) != 2 {
-		t.Errorf("the last line without its end: %d passes, error %v", len(passes), err)
+	passes, torn := decoded(record.String())
+	if torn != 1 || len(passes) != 3 {
+		t.Errorf("%d passes and %d torn lines, want 3 and 1", len(passes), torn)
 	}
 }
 

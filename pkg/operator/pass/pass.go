@@ -2,9 +2,9 @@ package pass
 
 import (
 	"context"
+	"errors"
 	"slices"
 
-	"errors"
 	configv1 "github.com/openshift/api/config/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
