@@ -116,9 +116,10 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
 	comparisons := compare.NewMemory(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))
 	loop := pass.NewLoop(pass.LoopConfig{
-		Observer: observer, Clock: cc.Clock, Record: record, HookBackOff: strips.HookBackOff,
-		Remembered:      []func(*facts.Snapshot){defragmentations.AddFacts, comparisons.AddFacts},
-		HasCertificates: func(node facts.NodeName) bool { return installer.HasCertificates(operand.SecretLister(), node) },
+		Observer: observer, Clock: cc.Clock, Record: record,
+		AddFacts: []func(*facts.Snapshot){
+			strips.AddFacts, func(s *facts.Snapshot) { installer.AddFacts(s, operand.SecretLister()) }, defragmentations.AddFacts, comparisons.AddFacts,
+		},
 	})
 	shared := &pass.Operator{
 		Source: loop, Client: c.etcd, Etcd: etcd, Recorder: cc.EventRecorder, Clock: cc.Clock,

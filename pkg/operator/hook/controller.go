@@ -41,7 +41,7 @@ type controller struct {
 	strips   *Strips
 }
 
-// New returns the controller. strips are those whose HookBackOff the pass loop asks.
+// New returns the controller. strips are what the loop adds to each pass.
 func New(o *pass.Operator, machines machineclient.MachinesGetter, strips *Strips) pass.Controller {
 	c := &controller{o, machines.Machines(machineNamespace), strips}
 	return pass.Controller{Name: Name, Act: c.act}
@@ -128,7 +128,7 @@ func (c *controller) mustWait(machine *machinev1beta1.Machine) bool {
 	if line, first := c.strips.stripped(uid, candidates(machine)); first {
 		c.MachineEvent(name, uid, corev1.EventTypeWarning, event, line.Text)
 	}
-	return c.strips.HookBackOff(name, uid)
+	return c.strips.backsOff(uid)
 }
 
 // progress says why Machines that are deleting are still there, unless another controller does: what a member waits for is

@@ -59,9 +59,15 @@ func NewStrips(clock clock.PassiveClock) *Strips {
 	return &Strips{clock: clock, by: map[string]*history{}}
 }
 
-// HookBackOff reports whether somebody strips the hook from the Machine with this name and UID, and the time to write it
-// again has not come. The UID alone says which Machine it is; a name may be used again.
-func (s *Strips) HookBackOff(_ facts.MachineName, uid string) bool {
+// AddFacts adds to a Snapshot for which Machines it is too early to write the hook again.
+func (s *Strips) AddFacts(seen *facts.Snapshot) {
+	for i := range seen.Machines {
+		seen.Machines[i].HookBackOff = s.backsOff(seen.Machines[i].UID)
+	}
+}
+
+// backsOff reports whether somebody strips the hook from a Machine, and the time to write it again has not come.
+func (s *Strips) backsOff(uid string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	h := s.by[uid]

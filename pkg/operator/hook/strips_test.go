@@ -9,6 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // strip lets a tool take the hook away from machine-a as soon as it is there.
@@ -105,14 +107,14 @@ func TestOneStripIsAnsweredAfterASecondAndNobodyIsAccused(t *testing.T) {
 	x.pass(stripped(a))
 	x.strip()
 	x.pass(stripped(a))
-	if x.writes() != nil || !x.strips.HookBackOff("machine-a", "uid-a") {
+	if x.writes() != nil || !x.strips.backsOff("uid-a") {
 		t.Error("the hook is written without a pause")
 	}
 	if got := x.condition("Degraded"); got.Status != operatorv1.ConditionFalse {
 		t.Errorf("one strip is Degraded: %+v", got)
 	}
 	x.advance(time.Second)
-	if x.strips.HookBackOff("machine-a", "uid-a") {
+	if x.strips.backsOff("uid-a") {
 		t.Error("the pause lasts longer than a second")
 	}
 }
@@ -142,8 +144,10 @@ func TestThePauseIsThatOfOneMachine(t *testing.T) {
 	x.pass(stripped(a))
 	x.strip()
 	x.pass(stripped(a))
-	for _, other := range []struct{ name, uid string }{{"machine-a", "another"}, {"machine-b", "uid-b"}} {
-		if x.strips.HookBackOff(snapshotName(other.name), other.uid) {
+	seen := facts.Snapshot{Machines: []facts.Machine{{Name: "machine-a", UID: "another"}, {Name: "machine-b", UID: "uid-b"}}}
+	x.strips.AddFacts(&seen)
+	for _, other := range seen.Machines {
+		if other.HookBackOff {
 			t.Errorf("%v waits as well", other)
 		}
 	}

@@ -107,9 +107,7 @@ func (x *bench) pass(edits ...world.Edit) {
 	x.t.Helper()
 	s := world.New(edits...)
 	s.ObservedAt = x.clock.Now()
-	for i := range s.Machines {
-		s.Machines[i].HookBackOff = x.strips.HookBackOff(s.Machines[i].Name, s.Machines[i].UID)
-	}
+	x.strips.AddFacts(&s)
 	x.source.Publish(pass.Pass{Decisions: decide.About(s)})
 	x.sync()
 }
@@ -228,8 +226,6 @@ type edit func() []world.Edit
 
 func released() []world.Edit { return []world.Edit{world.Released(a)} }
 func gone() []world.Edit     { return []world.Edit{world.MachineGone(a)} }
-
-func snapshotName(name string) facts.MachineName { return facts.MachineName(name) }
 
 // publish lets the controller act on a snapshot as it is.
 func (x *bench) publish(s facts.Snapshot) {

@@ -47,7 +47,7 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 	}
 	for i := range p.Snapshot.Nodes {
 		node := &p.Snapshot.Nodes[i]
-		if !node.ControlPlane || !node.Ready.Holds() || node.Deleting || !node.Etcd.Present.Holds() || !HasCertificates(c.Secrets, node.Name) {
+		if !node.ControlPlane || !node.Ready.Holds() || node.Deleting || !node.Etcd.Present.Holds() || !hasCertificates(c.Secrets, node.Name) {
 			continue
 		}
 		if c.isOfFormerOperator(node.Etcd.Revision) {

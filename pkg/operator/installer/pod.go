@@ -145,9 +145,17 @@ func clusterFile(p *pass.Pass) (string, error) {
 	return string(content), err
 }
 
-// HasCertificates reports whether a node has all of its certificates, as far as a cache knows. Its pods would wait for them
+// AddFacts adds to a Snapshot that a node without its certificates is not fit for an install.
+func AddFacts(s *facts.Snapshot, cached corelisters.SecretLister) {
+	for i := range s.NodeStatuses {
+		n := &s.NodeStatuses[i]
+		n.Unfit = n.Unfit || !hasCertificates(cached, n.Node)
+	}
+}
+
+// hasCertificates reports whether a node has all of its certificates, as far as a cache knows. Its pods would wait for them
 // without end.
-func HasCertificates(cached corelisters.SecretLister, node facts.NodeName) bool {
+func hasCertificates(cached corelisters.SecretLister, node facts.NodeName) bool {
 	for _, leaf := range install.Leaves {
 		if _, err := cached.Secrets(namespace).Get(leaf.Kind + "-" + string(node)); err != nil {
 			return false

@@ -183,3 +183,13 @@ func TestAHostKeepsTheFormerOperatorsFilesUntilItsPodIsReplaced(t *testing.T) {
 		}
 	}
 }
+
+func TestANodeWithoutItsCertificatesIsUnfit(t *testing.T) {
+	s := facts.Snapshot{NodeStatuses: []facts.NodeStatus{{Node: "a"}, {Node: "b", Unfit: true}, {Node: "c"}}}
+	AddFacts(&s, cached(t).Secrets)
+	for _, n := range s.NodeStatuses {
+		if n.Unfit != (n.Node != "a") {
+			t.Errorf("node %s: unfit %t", n.Node, n.Unfit)
+		}
+	}
+}

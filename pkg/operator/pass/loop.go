@@ -42,12 +42,8 @@ type LoopConfig struct {
 	Clock    clock.Clock
 	// Record receives each pass as one line of JSON, before anybody can act on the pass. Nil: nothing is recorded.
 	Record io.Writer
-	// HookBackOff reports whether it is too early to write the hook of a Machine again (rule R4.6). Nil: it never is.
-	HookBackOff func(machine facts.MachineName, uid string) bool
-	// Remembered add what this process remembers of its defragmentations and comparisons.
-	Remembered []func(*facts.Snapshot)
-	// HasCertificates reports whether the certificates of a node's member were issued. Nil: they were.
-	HasCertificates func(node facts.NodeName) bool
+	// AddFacts add to each Snapshot what controllers know and the Observer does not.
+	AddFacts []func(*facts.Snapshot)
 }
 
 // Loop makes passes, one after the other, and publishes each. It implements Source.
@@ -117,15 +113,7 @@ func (l *Loop) once(ctx context.Context) time.Duration {
 
 // judge makes a pass of what was seen.
 func (l *Loop) judge(seen observe.Observation) *Pass {
-	for i := range seen.Snapshot.Machines {
-		m := &seen.Snapshot.Machines[i]
-		m.HookBackOff = l.config.HookBackOff != nil && l.config.HookBackOff(m.Name, m.UID)
-	}
-	for i := range seen.Snapshot.NodeStatuses {
-		n := &seen.Snapshot.NodeStatuses[i]
-		n.Unfit = n.Unfit || l.config.HasCertificates != nil && !l.config.HasCertificates(n.Node)
-	}
-	for _, add := range l.config.Remembered {
+	for _, add := range l.config.AddFacts {
 		add(&seen.Snapshot)
 	}
 	return &Pass{Objects: seen.Objects, Etcd: seen.Etcd, Endpoints: seen.Endpoints, Faults: seen.Faults, Decisions: decide.About(seen.Snapshot)}

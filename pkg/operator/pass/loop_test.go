@@ -247,10 +247,18 @@ func TestALoopThatIsStoppedPublishesNoHalfPass(t *testing.T) {
 	})
 }
 
+// backingOff adds to each Snapshot that the hook of a host's Machine must wait.
+func backingOff(host world.Host) pass.LoopConfig {
+	return pass.LoopConfig{AddFacts: []func(*facts.Snapshot){func(s *facts.Snapshot) {
+		for i := range s.Machines {
+			s.Machines[i].HookBackOff = s.Machines[i].Name == host.Machine()
+		}
+	}}}
+}
+
 func TestTheBackOffOfHooksReachesTheDecision(t *testing.T) {
 	o := &observer{sees: world.New(world.Machine(world.B, func(m *facts.Machine) { m.Hook = facts.HookMissing }))}
-	backsOff := func(machine facts.MachineName, uid string) bool { return machine == "machine-b" && uid == "uid-b" }
-	run(t, pass.LoopConfig{HookBackOff: backsOff}, o, func(t *testing.T, loop *pass.Loop) {
+	run(t, backingOff(world.B), o, func(t *testing.T, loop *pass.Loop) {
 		synctest.Wait()
 		for _, m := range loop.Latest().Snapshot.Machines {
 			if m.HookBackOff != (m.Name == "machine-b") {
@@ -348,8 +356,7 @@ func TestARecordThatCannotBeWrittenHoldsNothingUp(t *testing.T) {
 
 func TestAPassIsJudgedAgainFromWhatIsReadLive(t *testing.T) {
 	o := &observer{sees: world.New()}
-	config := pass.LoopConfig{HookBackOff: func(machine facts.MachineName, _ string) bool { return machine == world.A.Machine() }}
-	run(t, config, o, func(t *testing.T, loop *pass.Loop) {
+	run(t, backingOff(world.A), o, func(t *testing.T, loop *pass.Loop) {
 		after(0)
 		first := loop.Latest()
 		o.see(world.New(world.Machine(world.A, func(m *facts.Machine) { m.Hook = facts.HookMissing }), world.Machine(world.B, func(m *facts.Machine) { m.Hook = facts.HookMissing })))

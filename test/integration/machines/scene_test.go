@@ -315,9 +315,7 @@ func (s *scene) judge(p *pass.Pass) *pass.Pass {
 	if !seen.Desired.Known() {
 		s.t.Fatal("the desired size is not known")
 	}
-	for i := range seen.Machines {
-		seen.Machines[i].HookBackOff = s.strips.HookBackOff(seen.Machines[i].Name, seen.Machines[i].UID)
-	}
+	s.strips.AddFacts(&seen)
 	return &pass.Pass{Objects: objects, Etcd: p.Etcd, Decisions: decide.About(seen)}
 }
 
