@@ -1,35 +1,19 @@
 package operator
 
 import (
-	"context"
 	"errors"
 	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	configv1 "github.com/openshift/api/config/v1"
 	operatorv1 "github.com/openshift/api/operator/v1"
-	configv1client "github.com/openshift/client-go/config/clientset/versioned/typed/config/v1"
 	"github.com/openshift/library-go/pkg/controller/factory"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
-
-// answering is a ClusterOperator API with one answer to writes of status.
-type answering struct {
-	configv1client.ClusterOperatorInterface
-	err error
-}
-
-func (a answering) ClusterOperators() configv1client.ClusterOperatorInterface { return a }
-
-func (a answering) UpdateStatus(_ context.Context, operator *configv1.ClusterOperator, _ metav1.UpdateOptions) (*configv1.ClusterOperator, error) {
-	return operator, a.err
-}
 
 func TestAnOperatorThatWasOvertakenByAnotherRunsAgainAndSaysNothing(t *testing.T) {
 	resource := schema.GroupResource{Group: "config.openshift.io", Resource: "clusteroperators"}
@@ -40,9 +24,8 @@ func TestAnOperatorThatWasOvertakenByAnotherRunsAgainAndSaysNothing(t *testing.T
 		"any other error is passed on": {forbidden, forbidden},
 	} {
 		t.Run(name, func(t *testing.T) {
-			operators := handedOver{answering{err: test.answer}}.ClusterOperators()
 			// library-go compares with ==.
-			if _, err := operators.UpdateStatus(t.Context(), &configv1.ClusterOperator{}, metav1.UpdateOptions{}); err != test.want {
+			if err := requeueOnConflict(test.answer); err != test.want {
 				t.Errorf("got %v, want %v", err, test.want)
 			}
 		})

@@ -15,6 +15,7 @@ import (
 	configinformers "github.com/openshift/client-go/config/informers/externalversions"
 	"github.com/openshift/library-go/pkg/controller/controllercmd"
 	"github.com/openshift/library-go/pkg/controller/factory"
+	"github.com/openshift/library-go/pkg/operator/events"
 	"github.com/openshift/library-go/pkg/operator/loglevel"
 	"github.com/openshift/library-go/pkg/operator/management"
 	"github.com/openshift/library-go/pkg/operator/managementstatecontroller"
@@ -23,6 +24,7 @@ import (
 	"github.com/openshift/library-go/pkg/operator/unsupportedconfigoverridescontroller"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/client-go/informers"
@@ -133,7 +135,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		clusterOperatorStatus(ctx, cc, c, loop, versions),
 		loglevel.NewClusterOperatorLoggingController(c.etcd, cc.EventRecorder),
 		managementstatecontroller.NewOperatorManagementStateController(name, c.etcd, cc.EventRecorder),
-		staleconditions.NewRemoveStaleConditionsController(name, staleConditions, managedPatches{c.etcd}, cc.EventRecorder),
+		removeStaleConditions(c.etcd, cc.EventRecorder),
 		unsupportedconfigoverridescontroller.NewUnsupportedConfigOverridesController(name, c.etcd, cc.EventRecorder),
 		configobservation.New(configobservation.Config{Kubernetes: c.kube, OperatorClient: c.etcd, APIServers: openShift.Config().V1().APIServers(), Recorder: cc.EventRecorder}),
 	)
@@ -222,6 +224,11 @@ func operandControllers(ctx context.Context, shared *pass.Operator, c clients, e
 	return controllers
 }
 
+func removeStaleConditions(client v1helpers.OperatorClient, recorder events.Recorder) factory.Controller {
+	inner := staleconditions.NewRemoveStaleConditionsController(name, staleConditions, client, recorder)
+	return pass.WhileManaged(client, time.Minute, inner).WithInformers(client.Informer()).ToController(inner.Name(), recorder)
+}
+
 // informersOf returns informers that hold only objects of one name. A cluster has dozens of ClusterOperators that change often,
 // and the operator may read only its own.
 func informersOf(c clients, name string) configinformers.SharedInformerFactory {
@@ -243,7 +250,7 @@ func clusterOperatorStatus(ctx context.Context, cc *controllercmd.ControllerCont
 	informers := informersOf(c, name)
 	clusterOperators := informers.Config().V1().ClusterOperators()
 	controller := status.NewClusterOperatorStatusController(
-		name, related, handedOver{c.config.ConfigV1()}, clusterOperators, withoutDefragmentation{c.etcd}, versions, cc.EventRecorder, cc.Clock,
+		name, related, c.config.ConfigV1(), clusterOperators, withoutDefragmentation{c.etcd}, versions, cc.EventRecorder, cc.Clock,
 	).WithDegradedInertia(status.MustNewInertia(degradedInertia).Inertia)
 	controller.WithRelatedObjectsFunc(func() (bool, []configv1.ObjectReference) { return relatedMachines(source.Latest()) })
 	result := paced(controller, cc, c.etcd.Informer(), clusterOperators.Informer())
@@ -265,8 +272,17 @@ func paced(inner factory.Controller, cc *controllercmd.ControllerContext, watche
 			return nil
 		}
 		last = now
-		return inner.Sync(ctx, s)
+		return requeueOnConflict(inner.Sync(ctx, s))
 	}).ToController(inner.Name(), cc.EventRecorder)
+}
+
+// requeueOnConflict: that somebody else wrote meanwhile, as two operators do while one takes over from the other, is no error to
+// report. The one who was late has written nothing, and runs again.
+func requeueOnConflict(err error) error {
+	if apierrors.IsConflict(err) {
+		return factory.SyntheticRequeueError
+	}
+	return err
 }
 
 // relatedMachines refers to every control-plane Machine, so that must-gather collects those and no worker's; known is

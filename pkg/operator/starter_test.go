@@ -13,8 +13,10 @@ import (
 	configv1 "github.com/openshift/api/config/v1"
 	operatorv1 "github.com/openshift/api/operator/v1"
 	"github.com/openshift/library-go/pkg/apiserver/jsonpatch"
+	"github.com/openshift/library-go/pkg/operator/events"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
@@ -146,8 +148,8 @@ func (p *patches) PatchOperatorStatus(context.Context, *jsonpatch.PatchSet) erro
 func TestStaleConditionsStayWhileNothingIsToBeWritten(t *testing.T) {
 	for state, want := range map[operatorv1.ManagementState]int{operatorv1.Managed: 1, operatorv1.Unmanaged: 0, operatorv1.Removed: 0} {
 		counting := &patches{OperatorClient: v1helpers.NewFakeOperatorClient(
-			&operatorv1.OperatorSpec{ManagementState: state}, &operatorv1.OperatorStatus{}, nil)}
-		if err := (managedPatches{counting}).PatchOperatorStatus(context.Background(), jsonpatch.New()); err != nil {
+			&operatorv1.OperatorSpec{ManagementState: state}, &operatorv1.OperatorStatus{Conditions: []operatorv1.OperatorCondition{{Type: staleConditions[0]}}}, nil)}
+		if err := removeStaleConditions(counting, events.NewInMemoryRecorder("test", clock.RealClock{})).Sync(t.Context(), nil); err != nil {
 			t.Fatal(err)
 		}
 		if counting.count != want {

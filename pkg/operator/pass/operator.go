@@ -7,6 +7,7 @@ import (
 	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
+	"github.com/openshift/library-go/pkg/controller/factory"
 	"github.com/openshift/library-go/pkg/operator/events"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	corev1 "k8s.io/api/core/v1"
@@ -59,6 +60,17 @@ func Managed(client v1helpers.OperatorClient) (bool, error) {
 		return false, fmt.Errorf("read spec.managementState of the etcd resource: %w", err)
 	}
 	return IsManaged(spec), nil
+}
+
+// WhileManaged runs a controller of library-go while spec.managementState allows it (rule R9.5), which most of them do not
+// ask.
+func WhileManaged(client v1helpers.OperatorClient, every time.Duration, inner factory.Controller) *factory.Factory {
+	return factory.New().ResyncEvery(every).WithSync(func(ctx context.Context, s factory.SyncContext) error {
+		if managed, err := Managed(client); err != nil || !managed {
+			return err
+		}
+		return inner.Sync(ctx, s)
+	})
 }
 
 // IsManaged reports whether a spec lets the operator write at all (rule R9.5).

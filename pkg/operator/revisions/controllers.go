@@ -60,34 +60,23 @@ func New(c Config) []factory.Controller {
 	arbiters := labels.SelectorFromSet(labels.Set{"node-role.kubernetes.io/arbiter": ""})
 	resource := c.Client.Informer()
 	return []factory.Controller{
-		c.whileManaged(time.Minute, node.NewNodeController(instance, c.Client, c.Nodes, c.Recorder, arbiters)).
+		pass.WhileManaged(c.Client, time.Minute, node.NewNodeController(instance, c.Client, c.Nodes, c.Recorder, arbiters)).
 			WithInformers(resource, c.Nodes.Core().V1().Nodes().Informer()).ToController("NodeController", c.Recorder),
-		c.whileManaged(time.Minute, staticpodstate.NewStaticPodStateController(
+		pass.WhileManaged(c.Client, time.Minute, staticpodstate.NewStaticPodStateController(
 			instance, namespace, staticPod, instance, operand, c.Client, cachedPods, versions{c.Versions, c.Source, c.LatestHasPod}, c.Recorder)).
 			WithInformers(resource, pods.Informer()).ToController("StaticPodStateController", c.Recorder),
-		c.whileManaged(time.Minute, installerstate.NewInstallerStateController(
+		pass.WhileManaged(c.Client, time.Minute, installerstate.NewInstallerStateController(
 			instance, operand, cachedPods, c.Kubernetes.CoreV1(), c.Client, namespace, c.Recorder)).
 			WithBareInformers(resource, pods.Informer()).ToController("InstallerStateController", c.Recorder),
-		c.whileManaged(time.Minute, missingstaticpodcontroller.New(
+		pass.WhileManaged(c.Client, time.Minute, missingstaticpodcontroller.New(
 			c.Client, operand, c.Recorder, namespace, staticPod, instance, c.Infrastructures)).
 			WithBareInformers(resource, pods.Informer(), configMaps.Informer(), c.Infrastructures.Informer()).
 			WithSyncDegradedOnError(c.Client).ToController("MissingStaticPodController", c.Recorder),
 		// Nothing hurries with what is only in the way.
-		c.whileManaged(10*time.Minute, prune.NewPruneController(
+		pass.WhileManaged(c.Client, 10*time.Minute, prune.NewPruneController(
 			namespace, folders, []string{"etcd-member", "prune"}, cachedConfigMaps, cachedPods, c.Client, operand, c.Recorder)).
 			WithBareInformers(resource, configMaps.Informer()).ToController("PruneController", c.Recorder),
 	}
-}
-
-// whileManaged runs a controller of library-go while spec.managementState allows it (rule R9.5), which most of them do not
-// ask.
-func (c Config) whileManaged(every time.Duration, inner factory.Controller) *factory.Factory {
-	return factory.New().ResyncEvery(every).WithSync(func(ctx context.Context, s factory.SyncContext) error {
-		if managed, err := pass.Managed(c.Client); err != nil || !managed {
-			return err
-		}
-		return inner.Sync(ctx, s)
-	})
 }
 
 // podGetter reads pods of the operand from a cache. library-go asks for each of them whenever one changes.
