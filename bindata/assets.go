@@ -3,6 +3,8 @@ package bindata
 import (
 	"embed"
 	"fmt"
+
+	"sigs.k8s.io/yaml"
 )
 
 //go:embed etcd
@@ -17,4 +19,18 @@ func Asset(name string) ([]byte, error) {
 		return nil, fmt.Errorf("read embedded manifest: %w", err)
 	}
 	return content, nil
+}
+
+// MustDecode returns a manifest as a new T. It panics for a name or a manifest
+// that does not fit: both are compiled in, so no test of the caller would pass.
+func MustDecode[T any](name string) *T {
+	decoded := new(T)
+	content, err := Asset(name)
+	if err == nil {
+		err = yaml.UnmarshalStrict(content, decoded)
+	}
+	if err != nil {
+		panic(fmt.Errorf("decode %s: %w", name, err))
+	}
+	return decoded
 }

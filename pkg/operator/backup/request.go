@@ -21,7 +21,6 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	corelisters "k8s.io/client-go/listers/core/v1"
 	"k8s.io/klog/v2"
-	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/bindata"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
@@ -166,10 +165,7 @@ func podName(b *operatorv1alpha1.EtcdBackup) string { return "etcd-backup-" + st
 
 // make makes the pod. The pod is deleted with the EtcdBackup; the backup stays.
 func (c *requests) make(ctx context.Context, b *operatorv1alpha1.EtcdBackup, node facts.NodeName, schedules []configv1alpha1.Backup) error {
-	pod, err := c.pod(b, node)
-	if err != nil {
-		return err
-	}
+	pod := c.pod(b, node)
 	for i := range schedules {
 		if schedules[i].Name == b.Labels[scheduleLabel] {
 			pod.Spec.Containers[0].Command = append(pod.Spec.Containers[0].Command, retention(&schedules[i]))
@@ -185,15 +181,8 @@ func (c *requests) make(ctx context.Context, b *operatorv1alpha1.EtcdBackup, nod
 	return nil
 }
 
-func (c *requests) pod(b *operatorv1alpha1.EtcdBackup, node facts.NodeName) (*corev1.Pod, error) {
-	template, err := bindata.Asset("etcd/backup-pod.yaml")
-	if err != nil {
-		return nil, err
-	}
-	pod := &corev1.Pod{}
-	if err := yaml.UnmarshalStrict(template, pod); err != nil {
-		return nil, fmt.Errorf("read the template of pods for backups: %w", err)
-	}
+func (c *requests) pod(b *operatorv1alpha1.EtcdBackup, node facts.NodeName) *corev1.Pod {
+	pod := bindata.MustDecode[corev1.Pod]("etcd/backup-pod.yaml")
 	pod.Name = podName(b)
 	pod.OwnerReferences = []metav1.OwnerReference{{APIVersion: operatorv1alpha1.GroupVersion.String(), Kind: "EtcdBackup", Name: b.Name, UID: b.UID}}
 	container := &pod.Spec.Containers[0]
@@ -206,15 +195,14 @@ func (c *requests) pod(b *operatorv1alpha1.EtcdBackup, node facts.NodeName) (*co
 	volume := corev1.Volume{Name: "backups"}
 	if b.Spec.PVCName == "" {
 		pod.Spec.NodeName = string(node)
-		create := corev1.HostPathDirectoryOrCreate
-		volume.HostPath = &corev1.HostPathVolumeSource{Path: backups, Type: &create}
+		volume.HostPath = &corev1.HostPathVolumeSource{Path: backups, Type: new(corev1.HostPathDirectoryOrCreate)}
 	} else {
 		// The scheduler knows which nodes reach the volume.
 		pod.Spec.NodeSelector = map[string]string{"node-role.kubernetes.io/master": ""}
 		volume.PersistentVolumeClaim = &corev1.PersistentVolumeClaimVolumeSource{ClaimName: b.Spec.PVCName}
 	}
 	pod.Spec.Volumes = append(pod.Spec.Volumes, volume)
-	return pod, nil
+	return pod
 }
 
 func holds(b *operatorv1alpha1.EtcdBackup, condition operatorv1alpha1.BackupConditionReason) bool {

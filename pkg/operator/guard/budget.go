@@ -101,14 +101,11 @@ func (w *budgetWriter) lower(ctx context.Context, live *policyv1.PodDisruptionBu
 // write creates or replaces the budget; live is the one that was read, nil for none. enough is false when the budget is not
 // known to keep as many guards as wanted.
 func (w *budgetWriter) write(ctx context.Context, live *policyv1.PodDisruptionBudget, minAvailable int, r *pass.Result) (after *policyv1.PodDisruptionBudget, enough bool) {
-	wanted, err := budget(minAvailable)
-	if err != nil {
-		r.Fail(err)
-		return live, false
-	}
+	wanted := budget(minAvailable)
 	enough = live != nil && protects(live, wanted)
 	paused := w.paused(&wanted.Spec, enough)
 	before := "none"
+	var err error
 	switch {
 	case live == nil:
 		after, err = w.client.Create(ctx, wanted, metav1.CreateOptions{FieldManager: Name})

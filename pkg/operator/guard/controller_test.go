@@ -214,10 +214,7 @@ func TestTheShapeOfABudgetIsRepairedAndNothingLowered(t *testing.T) {
 				x := newBench(t)
 				x.change(edit)
 				x.pass(0, edits...)
-				want, err := budget(2)
-				if err != nil {
-					t.Fatal(err)
-				}
+				want := budget(2)
 				if diff := cmp.Diff(want.Spec, x.budget().Spec); diff != "" {
 					t.Errorf("%s: unexpected budget (-want +got):\n%s", doubt, diff)
 				}

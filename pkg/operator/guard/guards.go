@@ -2,7 +2,6 @@ package guard
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"net/netip"
 	"slices"
@@ -11,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/bindata"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -57,10 +55,7 @@ func NewGuards(image string) *Guards {
 func (g *Guards) Outdated(pod *corev1.Pod) bool {
 	has := traitsOf(pod)
 	host := has[fieldHost]
-	wanted, err := g.pod(facts.NodeName(pod.Spec.NodeName), host)
-	if err != nil {
-		return false
-	}
+	wanted := g.pod(facts.NodeName(pod.Spec.NodeName), host)
 	for field, value := range traitsOf(wanted) {
 		if has[field] != value && !g.accepts(trait{field, has[field]}) {
 			return true
@@ -143,38 +138,20 @@ func movedAway(pod *corev1.Pod, host string) bool {
 }
 
 // pod returns the guard of a node, which is probed at an address.
-func (g *Guards) pod(node facts.NodeName, address string) (*corev1.Pod, error) {
-	pod := &corev1.Pod{}
-	if err := decode("etcd/guard-pod.yaml", pod); err != nil {
-		return nil, err
-	}
+func (g *Guards) pod(node facts.NodeName, address string) *corev1.Pod {
+	pod := bindata.MustDecode[corev1.Pod]("etcd/guard-pod.yaml")
 	pod.Name = guard.PodName(node)
 	pod.Spec.NodeName = string(node)
 	pod.Spec.Hostname = guard.HostName(node)
 	container := &pod.Spec.Containers[0]
 	container.Image = g.image
 	container.ReadinessProbe.HTTPGet.Host = address
-	return pod, nil
+	return pod
 }
 
 // budget returns the disruption budget that keeps a number of guards.
-func budget(minAvailable int) (*policyv1.PodDisruptionBudget, error) {
-	b := &policyv1.PodDisruptionBudget{}
-	if err := decode("etcd/guard-pdb.yaml", b); err != nil {
-		return nil, err
-	}
-	keep := intstr.FromInt32(int32(minAvailable))
-	b.Spec.MinAvailable = &keep
-	return b, nil
-}
-
-func decode(asset string, into any) error {
-	content, err := bindata.Asset(asset)
-	if err != nil {
-		return err
-	}
-	if err := yaml.UnmarshalStrict(content, into); err != nil {
-		return fmt.Errorf("read embedded manifest %s: %w", asset, err)
-	}
-	return nil
+func budget(minAvailable int) *policyv1.PodDisruptionBudget {
+	b := bindata.MustDecode[policyv1.PodDisruptionBudget]("etcd/guard-pdb.yaml")
+	b.Spec.MinAvailable = new(intstr.FromInt32(int32(minAvailable)))
+	return b
 }

@@ -14,10 +14,7 @@ import (
 
 func guardPod(t *testing.T, g *Guards, node facts.NodeName, address string) *corev1.Pod {
 	t.Helper()
-	pod, err := g.pod(node, address)
-	if err != nil {
-		t.Fatal(err)
-	}
+	pod := g.pod(node, address)
 	return pod
 }
 

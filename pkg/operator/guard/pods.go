@@ -58,11 +58,7 @@ func (c *controller) create(ctx context.Context, verdict guard.Pod, now *pass.Pa
 		r.Fail(err)
 		return
 	}
-	wanted, err := c.guards.pod(verdict.Node, address)
-	if err != nil {
-		r.Fail(err)
-		return
-	}
+	wanted := c.guards.pod(verdict.Node, address)
 	created, err := c.kube.CoreV1().Pods(namespace).Create(ctx, wanted, metav1.CreateOptions{FieldManager: Name})
 	switch {
 	case apierrors.IsAlreadyExists(err):

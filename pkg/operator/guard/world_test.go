@@ -223,10 +223,7 @@ func (x *bench) podOf(s *facts.Snapshot, g *facts.Guard) *corev1.Pod {
 	if probed, err := probeAddress(s, g.Node); err == nil {
 		address = probed
 	}
-	pod, err := x.guards.pod(g.Node, address)
-	if err != nil {
-		x.t.Fatal(err)
-	}
+	pod := x.guards.pod(g.Node, address)
 	pod.UID, pod.ResourceVersion = types.UID("uid-"+pod.Name), "3"
 	pod.Status.Phase = corev1.PodPhase(g.Phase)
 	ready := corev1.ConditionFalse
@@ -244,10 +241,7 @@ func (x *bench) podOf(s *facts.Snapshot, g *facts.Guard) *corev1.Pod {
 }
 
 func budgetOf(s *facts.Snapshot) *policyv1.PodDisruptionBudget {
-	budget, err := budget(s.Budget.MinAvailable)
-	if err != nil {
-		panic(err)
-	}
+	budget := budget(s.Budget.MinAvailable)
 	budget.UID, budget.ResourceVersion, budget.Generation = "uid-budget", "5", 1
 	budget.Status.DisruptionsAllowed = int32(s.Budget.DisruptionsAllowed)
 	if s.Budget.Observed {

@@ -12,7 +12,6 @@ import (
 	"github.com/openshift/library-go/pkg/operator/resource/resourceread"
 	corev1 "k8s.io/api/core/v1"
 	corelisters "k8s.io/client-go/listers/core/v1"
-	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/bindata"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -95,14 +94,6 @@ func (c *controller) fillTrial(pod *corev1.Pod, revision string) error {
 
 // hostPod returns the pod that brings what has no revision to a node.
 func (c *controller) hostPod(p *pass.Pass, node string) (*corev1.Pod, error) {
-	template, err := bindata.Asset("etcd/installer-pod.yaml")
-	if err != nil {
-		return nil, err
-	}
-	pod := &corev1.Pod{}
-	if err := yaml.UnmarshalStrict(template, pod); err != nil {
-		return nil, fmt.Errorf("read the template of installer pods: %w", err)
-	}
 	cluster, err := clusterFile(p)
 	if err != nil {
 		return nil, err
@@ -111,6 +102,7 @@ func (c *controller) hostPod(p *pass.Pass, node string) (*corev1.Pod, error) {
 	if err != nil {
 		return nil, err
 	}
+	pod := bindata.MustDecode[corev1.Pod]("etcd/installer-pod.yaml")
 	pod.Annotations[clusterAnnotation], pod.Annotations[filesAnnotation] = cluster, files
 	pod.Spec.NodeName = node
 	container := &pod.Spec.Containers[0]

@@ -46,29 +46,18 @@ func FirstPod(o *observe.Objects, image string, first First) (string, error) {
 
 // render fills a template with the settings and with names.
 func (s Settings) render(name string, names *strings.Replacer) (string, error) {
-	template, err := bindata.Asset(name)
-	if err != nil {
-		return "", err
-	}
 	// A map keeps the bytes independent of the version of Kubernetes' types that the operator was built with.
-	var pod struct {
+	type template struct {
 		APIVersion string         `json:"apiVersion"`
 		Kind       string         `json:"kind"`
 		Metadata   map[string]any `json:"metadata"`
 		Spec       map[string]any `json:"spec"`
 	}
-	if err := yaml.UnmarshalStrict(template, &pod); err != nil {
-		return "", fmt.Errorf("read template %s: %w", name, err)
-	}
+	pod := bindata.MustDecode[template](name)
 	fill(pod.Metadata, names)
 	fill(pod.Spec, names)
-	containers, _ := pod.Spec["containers"].([]any)
-	for _, item := range containers {
-		container, ok := item.(map[string]any)
-		if !ok {
-			return "", fmt.Errorf("read template %s: a container is %T", name, item)
-		}
-		s.fill(container)
+	for _, container := range pod.Spec["containers"].([]any) {
+		s.fill(container.(map[string]any))
 	}
 	manifest, err := yaml.Marshal(pod)
 	if err != nil {
