@@ -1,8 +1,10 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"strings"
 	"sync"
 	"time"
@@ -90,7 +92,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 		if !known {
 			continue
 		}
-		made, proved := "none", "none"
+		made, proved := "none", cmp.Or(status.Trial.Proved, "none")
 		var newest time.Time
 		if status.Newest != nil {
 			made, newest = status.Newest.Name, status.Newest.Time
@@ -100,9 +102,6 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 			if reported := status.Space; reported.Reason != "" {
 				c.space = []pass.Line{{Reason: string(reported.Reason), Text: reported.Message + " (to unblock: " + reported.Remedy + ")"}}
 			}
-		}
-		if status.Trial.Proved != "" {
-			proved = status.Trial.Proved
 		}
 		lines = append(lines, fmt.Sprintf("%s: last good backup %s, last one restored in a trial %s", node, made, proved))
 		r.Findings = append(r.Findings, findings(string(node), &status)...)
@@ -124,28 +123,22 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 
 // askAll asks all hosts at the same time. If a host does not answer, its last report counts until it is too old.
 func (c *controller) askAll(ctx context.Context, hosts map[facts.NodeName]string) {
-	reported := map[facts.NodeName]backup.Status{}
+	maps.DeleteFunc(c.reported, func(node facts.NodeName, _ backup.Status) bool { return hosts[node] == "" })
 	var mu sync.Mutex
 	var asking sync.WaitGroup
 	for node, address := range hosts {
 		asking.Go(func() {
 			status, err := c.ask(ctx, address)
-			mu.Lock()
-			defer mu.Unlock()
-			before, known := c.reported[node]
-			switch {
-			case err == nil:
-				reported[node] = status
-			case known:
-				reported[node] = before
-			}
 			if err != nil {
 				klog.FromContext(ctx).V(2).Info("a host does not report its backups", "node", node, "reason", err.Error())
+				return
 			}
+			mu.Lock()
+			defer mu.Unlock()
+			c.reported[node] = status
 		})
 	}
 	asking.Wait()
-	c.reported = reported
 }
 
 // findings are what a host waits for, in its own words.

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	configv1alpha1 "github.com/openshift/api/config/v1alpha1"
-	operatorv1 "github.com/openshift/api/operator/v1"
 	operatorv1alpha1 "github.com/openshift/api/operator/v1alpha1"
 	applyoperatorv1alpha1 "github.com/openshift/client-go/operator/applyconfigurations/operator/v1alpha1"
 	operatorclient "github.com/openshift/client-go/operator/clientset/versioned/typed/operator/v1alpha1"
@@ -62,9 +61,7 @@ type requests struct {
 // NewRequests returns the controller that carries out EtcdBackups, one after the other (rule R16.4).
 func NewRequests(o *pass.Operator, config RequestConfig) pass.Controller {
 	c := &requests{o, config}
-	return pass.Controller{Name: RequestsName, Act: c.act, Conditions: func(_ *pass.Pass, due, _ []pass.Line) []operatorv1.OperatorCondition {
-		return []operatorv1.OperatorCondition{pass.Condition(RequestsName+"Degraded", due)}
-	}}
+	return pass.Controller{Name: RequestsName, Act: c.act, Conditions: pass.OnlyDegraded(RequestsName)}
 }
 
 func (c *requests) act(ctx context.Context, p *pass.Pass) (r pass.Result) {

@@ -10,7 +10,6 @@ import (
 	_ "time/tzdata" // The image may have none.
 
 	configv1alpha1 "github.com/openshift/api/config/v1alpha1"
-	operatorv1 "github.com/openshift/api/operator/v1"
 	operatorv1alpha1 "github.com/openshift/api/operator/v1alpha1"
 	operatorclient "github.com/openshift/client-go/operator/clientset/versioned/typed/operator/v1alpha1"
 	"github.com/robfig/cron"
@@ -42,9 +41,7 @@ type schedules struct {
 // NewSchedules returns the controller that makes an EtcdBackup whenever the schedule of a Backup asks for one (rule R16.4).
 func NewSchedules(o *pass.Operator, etcdBackups operatorclient.EtcdBackupInterface) pass.Controller {
 	c := &schedules{o, etcdBackups}
-	return pass.Controller{Name: SchedulesName, Act: c.act, Conditions: func(_ *pass.Pass, due, _ []pass.Line) []operatorv1.OperatorCondition {
-		return []operatorv1.OperatorCondition{pass.Condition(SchedulesName+"Degraded", due)}
-	}}
+	return pass.Controller{Name: SchedulesName, Act: c.act, Conditions: pass.OnlyDegraded(SchedulesName)}
 }
 
 func (c *schedules) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
@@ -155,9 +152,9 @@ func (c *schedules) forget(ctx context.Context, made []operatorv1alpha1.EtcdBack
 	if err := c.MayWrite(ctx); err != nil {
 		return err
 	}
-	for i := range made[answers:] {
-		if err := c.etcdBackups.Delete(ctx, made[answers+i].Name, metav1.DeleteOptions{}); err != nil && !apierrors.IsNotFound(err) {
-			return fmt.Errorf("delete EtcdBackup %s: %w", made[answers+i].Name, err)
+	for _, old := range made[answers:] {
+		if err := c.etcdBackups.Delete(ctx, old.Name, metav1.DeleteOptions{}); err != nil && !apierrors.IsNotFound(err) {
+			return fmt.Errorf("delete EtcdBackup %s: %w", old.Name, err)
 		}
 	}
 	return nil

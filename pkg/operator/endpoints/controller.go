@@ -1,6 +1,7 @@
 package endpoints
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -140,11 +141,7 @@ func addresses(members []etcdclient.Member, leaves facts.MemberID) (map[string]s
 		if m.Learner || m.ID == leaves || m.Name == facts.BootstrapMember {
 			continue
 		}
-		label := m.Name
-		if label == "" {
-			label = m.ID.String()
-		}
-		parsed, err := facts.PeerAddresses(label, m.PeerURLs)
+		parsed, err := facts.PeerAddresses(cmp.Or(m.Name, m.ID.String()), m.PeerURLs)
 		if err != nil {
 			return nil, err
 		}

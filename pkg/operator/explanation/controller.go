@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"time"
 
-	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
@@ -30,12 +29,7 @@ type controller struct {
 // New returns the controller, to be run by pass.New.
 func New(o *pass.Operator, configMaps corev1client.ConfigMapsGetter) pass.Controller {
 	c := &controller{Operator: o, configMaps: configMaps.ConfigMaps(explain.Namespace)}
-	return pass.Controller{
-		Name: Name, Act: c.act,
-		Conditions: func(_ *pass.Pass, degraded, _ []pass.Line) []operatorv1.OperatorCondition {
-			return []operatorv1.OperatorCondition{pass.Condition(Name+"Degraded", degraded)}
-		},
-	}
+	return pass.Controller{Name: Name, Act: c.act, Conditions: pass.OnlyDegraded(Name)}
 }
 
 func (c *controller) act(ctx context.Context, p *pass.Pass) (result pass.Result) {

@@ -2,7 +2,6 @@ package guard
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -39,7 +38,7 @@ func (c *controller) changeGuard(ctx context.Context, decided guard.Pod, now *pa
 
 // isSubject: the pod is one that a verdict to delete is about; a node may have several pods that count as its guard.
 func (c *controller) isSubject(pod *corev1.Pod, verdict guard.Pod) bool {
-	if pod.Labels["app"] != "guard" || observe.GuardNode(pod) != verdict.Node || pod.DeletionTimestamp != nil {
+	if !observe.IsGuard(pod) || observe.GuardNode(pod) != verdict.Node || pod.DeletionTimestamp != nil {
 		return false
 	}
 	switch verdict.Reason {
@@ -89,8 +88,6 @@ func (c *controller) delete(ctx context.Context, pod *corev1.Pod, verdict guard.
 	}
 }
 
-var errNoAddress = errors.New("status.addresses has no InternalIP that can be read, so its guard could not be probed; let the kubelet or the cloud controller report one")
-
 // probeAddress returns where etcd on a node answers its guard's probe.
 func probeAddress(s *facts.Snapshot, name facts.NodeName) (string, error) {
 	for i := range s.Nodes {
@@ -102,5 +99,5 @@ func probeAddress(s *facts.Snapshot, name facts.NodeName) (string, error) {
 			return node.Addresses[0].String(), nil
 		}
 	}
-	return "", fmt.Errorf("create the guard of Node %s: %w", name, errNoAddress)
+	return "", fmt.Errorf("create the guard of Node %s: status.addresses has no InternalIP that can be read, so its guard could not be probed; let the kubelet or the cloud controller report one", name)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"reflect"
-	"slices"
 	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
@@ -107,10 +106,7 @@ func isDone(status *operatorv1.StaticPodOperatorStatus, wanted *plan) bool {
 	if len(wanted.Create) > 0 || len(wanted.Delete) > 0 || !reflect.DeepEqual(status.NodeStatuses, wanted.Statuses) {
 		return false
 	}
-	return !slices.ContainsFunc(conditions(wanted.Statuses, status.LatestAvailableRevision), func(c operatorv1.OperatorCondition) bool {
-		present := v1helpers.FindOperatorCondition(status.Conditions, c.Type)
-		return present == nil || present.Status != c.Status || present.Reason != c.Reason || present.Message != c.Message
-	})
+	return pass.Shows(&status.OperatorStatus, conditions(wanted.Statuses, status.LatestAvailableRevision))
 }
 
 // carryOut deletes pods first, so that none replaces a manifest without permission. The target is in the status

@@ -268,9 +268,7 @@ func (w *planner) runningRevision(node string) int32 {
 
 func (w *planner) readyRevision(node string) int32 {
 	pod := w.pod("etcd-" + node)
-	if pod == nil || pod.DeletionTimestamp != nil || !slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	}) {
+	if pod == nil || pod.DeletionTimestamp != nil || !observe.PodReady(pod).Holds() {
 		return 0
 	}
 	return w.runningRevision(node)

@@ -203,6 +203,5 @@ func configMap(name, folder string, keys ...string) corev1.VolumeProjection {
 }
 
 func projected(name string, sources ...corev1.VolumeProjection) corev1.Volume {
-	mode := secretMode
-	return corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{Sources: sources, DefaultMode: &mode}}}
+	return corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{Sources: sources, DefaultMode: new(secretMode)}}}
 }

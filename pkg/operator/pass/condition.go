@@ -93,6 +93,13 @@ func Condition(conditionType string, lines []Line) operatorv1.OperatorCondition 
 	}
 }
 
+// OnlyDegraded is Controller.Conditions for a controller of this name that never has anything under way.
+func OnlyDegraded(name string) func(p *Pass, degraded, progress []Line) []operatorv1.OperatorCondition {
+	return func(_ *Pass, degraded, _ []Line) []operatorv1.OperatorCondition {
+		return []operatorv1.OperatorCondition{Condition(name+"Degraded", degraded)}
+	}
+}
+
 // deadlines count since when each finding was found in every pass (rule R9.2). They live in memory only: a restart delays
 // Degraded by at most the deadline, and never shows it too early.
 type deadlines map[subject]lasting

@@ -110,7 +110,7 @@ func (r *runner) sync(ctx context.Context, syncContext factory.SyncContext) erro
 	}
 	r.awaitNext(syncContext)
 	// ApplyOperatorStatus compares too, but that would take a quarter of the operator's processor time.
-	if len(r.conditions) == 0 || slices.Equal(r.conditions, r.written) && shows(status, r.written) {
+	if len(r.conditions) == 0 || slices.Equal(r.conditions, r.written) && Shows(status, r.written) {
 		return nil
 	}
 	if err := r.Client.ApplyOperatorStatus(ctx, r.Name, applied(r.conditions)); err != nil {
@@ -120,7 +120,8 @@ func (r *runner) sync(ctx context.Context, syncContext factory.SyncContext) erro
 	return nil
 }
 
-func shows(status *operatorv1.OperatorStatus, conditions []operatorv1.OperatorCondition) bool {
+// Shows reports whether a status has these conditions already.
+func Shows(status *operatorv1.OperatorStatus, conditions []operatorv1.OperatorCondition) bool {
 	return !slices.ContainsFunc(conditions, func(c operatorv1.OperatorCondition) bool {
 		return !slices.ContainsFunc(status.Conditions, func(s operatorv1.OperatorCondition) bool {
 			return s.Type == c.Type && s.Status == c.Status && s.Reason == c.Reason && s.Message == c.Message
