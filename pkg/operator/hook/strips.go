@@ -51,7 +51,6 @@ type history struct {
 	until  time.Time
 	// candidates are the managers that may have stripped it, newest first.
 	candidates []string
-	reported   bool
 }
 
 // NewStrips returns Strips of nothing.
@@ -97,15 +96,11 @@ func (s *Strips) stripped(uid string, candidates []string) (line pass.Line, firs
 	}
 	now := s.clock.Now()
 	if now.Sub(h.changed) >= forgetAfter {
-		h.strips, h.reported = 0, false
+		h.strips = 0
 	}
 	h.strips++
 	h.inPlace, h.changed, h.until, h.candidates = false, now, now.Add(hook.BackOff(h.strips)), candidates
-	if h.strips < repeated || h.reported {
-		return pass.Line{}, false
-	}
-	h.reported = true
-	return h.line(), true
+	return h.line(), h.strips == repeated
 }
 
 // forget drops what is over: strips of a hook that stayed in place since, and Machines that are gone or deleting, which never
@@ -123,7 +118,7 @@ func (s *Strips) forget(seen *facts.Snapshot) {
 		case known && !stays, !known && seen.MachineList.Holds():
 			delete(s.by, uid)
 		case h.inPlace && s.clock.Since(h.changed) >= forgetAfter:
-			h.strips, h.reported, h.candidates = 0, false, nil
+			h.strips = 0
 		}
 	}
 }

@@ -2,13 +2,12 @@ package hook
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	applymachinev1beta1 "github.com/openshift/client-go/machine/applyconfigurations/machine/v1beta1"
+	"github.com/openshift/library-go/pkg/apiserver/jsonpatch"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -43,29 +42,16 @@ func (c *controller) apply(ctx context.Context, machine *machinev1beta1.Machine)
 	return nil
 }
 
-var errNoHook = errors.New("it has no such hook")
-
-// operation is one of a JSON patch.
-type operation struct {
-	Op    string `json:"op"`
-	Path  string `json:"path"`
-	Value any    `json:"value,omitempty"`
-}
-
 // remove takes our entry away, whoever owns it: an apply without it would leave one that an older operator wrote as
 // another manager (rule R4.5).
 func (c *controller) remove(ctx context.Context, machine *machinev1beta1.Machine) error {
 	hooks := machine.Spec.LifecycleHooks.PreDrain
 	i := slices.IndexFunc(hooks, func(h machinev1beta1.LifecycleHook) bool { return h.Name == observe.HookName })
 	if i < 0 {
-		return fmt.Errorf("remove the hook of Machine %s: %w", machine.Name, errNoHook)
+		return fmt.Errorf("remove the hook of Machine %s: it has no such hook", machine.Name)
 	}
 	entry := fmt.Sprintf("/spec/lifecycleHooks/preDrain/%d", i)
-	patch, err := json.Marshal([]operation{
-		{"test", "/metadata/uid", machine.UID},
-		{"test", entry, hooks[i]},
-		{"remove", entry, nil},
-	})
+	patch, err := jsonpatch.New().WithTest("/metadata/uid", machine.UID).WithRemove(entry, jsonpatch.NewTestCondition(entry, hooks[i])).Marshal()
 	if err == nil {
 		_, err = c.machines.Patch(ctx, machine.Name, types.JSONPatchType, patch, metav1.PatchOptions{FieldManager: Name})
 	}
