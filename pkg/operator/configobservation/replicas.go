@@ -6,7 +6,6 @@ import (
 
 	"github.com/openshift/library-go/pkg/operator/configobserver"
 	"github.com/openshift/library-go/pkg/operator/events"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/replicas"
 )
@@ -33,17 +32,15 @@ func observeReplicas(from configobserver.Listers, _ events.Recorder, existing ma
 }
 
 func readReplicas(l listers) (int, error) {
-	found, err := l.configMaps.Get(configMap)
-	switch {
-	case !l.listed():
+	if !l.listed() {
 		return 0, fmt.Errorf("list ConfigMap %s in %s: %w", configMap, namespace, l.refusal())
-	case apierrors.IsNotFound(err):
-		return replicas.FromConfigMap(false, nil)
-	case err != nil:
-		return 0, fmt.Errorf("read ConfigMap %s in %s: %w", configMap, namespace, err)
-	default:
-		return replicas.FromConfigMap(true, found.Data)
 	}
+	found, err := l.configMaps.Get(configMap)
+	if err != nil {
+		// The only error of a cache is that it lacks the object.
+		return replicas.FromConfigMap(false, nil)
+	}
+	return replicas.FromConfigMap(true, found.Data)
 }
 
 // previous returns the value observed before, 0 when there is none that can be used.

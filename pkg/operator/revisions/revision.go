@@ -3,7 +3,6 @@ package revisions
 import (
 	"context"
 	"encoding/pem"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -18,7 +17,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	corelisters "k8s.io/client-go/listers/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -41,7 +39,6 @@ var revisioned = []revisioncontroller.RevisionResource{{Name: "etcd-pod"}, {Name
 type revision struct {
 	*pass.Operator
 	config Config
-	cached corelisters.ConfigMapNamespaceLister
 	// inner is library-go's controller. It makes a revision only while allowed is set.
 	inner   factory.Controller
 	syncing factory.SyncContext
@@ -54,10 +51,7 @@ type revision struct {
 // NewRevision returns the controller that makes a revision of what package targetconfig and package certs write.
 func NewRevision(o *pass.Operator, config Config) pass.Controller {
 	operand := config.Operand.InformersFor(namespace)
-	c := &revision{
-		Operator: o, config: config, cached: operand.Core().V1().ConfigMaps().Lister().ConfigMaps(namespace),
-		syncing: factory.NewSyncContext(Name, config.Recorder),
-	}
+	c := &revision{Operator: o, config: config, syncing: factory.NewSyncContext(Name, config.Recorder)}
 	c.inner = revisioncontroller.NewRevisionController(instance, namespace, revisioned, nil, operand, config.Client,
 		v1helpers.CachedConfigMapGetter(config.Kubernetes.CoreV1(), config.Operand), config.Kubernetes.CoreV1(), config.Recorder,
 		func(context.Context) (bool, error) { return c.allowed, nil }, c.isConsistent)
@@ -65,11 +59,7 @@ func NewRevision(o *pass.Operator, config Config) pass.Controller {
 }
 
 func (c *revision) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
-	sources, err := c.sources(p.Objects.Etcd.Value)
-	if err != nil {
-		r.Fail(err)
-		return r
-	}
+	sources := c.sources(p.Objects.Etcd.Value)
 	c.allowed = sources != nil && c.mayCreate(ctx, p, sources, &r)
 	if c.allowed {
 		skips, err := c.skipNumbers(ctx, p)
@@ -88,32 +78,27 @@ func (c *revision) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 
 // sources returns the data of all sources if the latest revision does not hold them, else nil. A source that is missing is
 // no reason for a revision: whoever writes it has not come to it yet.
-func (c *revision) sources(etcd *operatorv1.Etcd) (map[string]string, error) {
+func (c *revision) sources(etcd *operatorv1.Etcd) map[string]string {
 	if etcd == nil {
-		return nil, nil
+		return nil
 	}
 	all, differs := map[string]string{}, false
 	for _, source := range revisioned {
-		present, err := c.cached.Get(source.Name)
-		if apierrors.IsNotFound(err) {
-			return nil, nil
-		}
+		// The only error of a cache is that it lacks the object.
+		present, err := c.Cached.Get(source.Name)
 		if err != nil {
-			return nil, fmt.Errorf("read ConfigMap %s: %w", source.Name, err)
+			return nil
 		}
-		copied, err := c.cached.Get(fmt.Sprintf("%s-%d", source.Name, etcd.Status.LatestAvailableRevision))
-		if err != nil && !apierrors.IsNotFound(err) {
-			return nil, fmt.Errorf("read ConfigMap %s of the latest revision: %w", source.Name, err)
-		}
+		copied, err := c.Cached.Get(fmt.Sprintf("%s-%d", source.Name, etcd.Status.LatestAvailableRevision))
 		differs = differs || err != nil || !maps.EqualFunc(present.Data, copied.Data, func(a, b string) bool { return meaning(a) == meaning(b) })
 		for key, value := range present.Data {
 			all[source.Name+"/"+key] = meaning(value)
 		}
 	}
 	if !differs {
-		return nil, nil
+		return nil
 	}
-	return all, nil
+	return all
 }
 
 // meaning returns the certificates of a bundle, sorted, and any other text as it is. Comments and another order restart nobody.
@@ -175,14 +160,13 @@ func (c *revision) isConsistent(ctx context.Context, number int32) (bool, error)
 // skipNumbers lets the first revision after a restore come after all that hosts may have (rule R17.3): the restored API server
 // knows only those from before its backup. library-go counts from the last one that is called ready.
 func (c *revision) skipNumbers(ctx context.Context, p *pass.Pass) (skips bool, err error) {
-	status := &p.Objects.Etcd.Value.Status
-	latest := status.LatestAvailableRevision
-	copied, err := c.cached.Get(fmt.Sprintf("etcd-pod-%d", latest))
-	if apierrors.IsNotFound(err) {
+	latest := p.Objects.Etcd.Value.Status.LatestAvailableRevision
+	copied, err := c.Cached.Get(fmt.Sprintf("etcd-pod-%d", latest))
+	if err != nil {
 		return false, nil
 	}
-	source, unread := c.cached.Get("etcd-pod")
-	if err := errors.Join(err, unread); err != nil {
+	source, err := c.Cached.Get("etcd-pod")
+	if err != nil {
 		return false, fmt.Errorf("find out whether the cluster was restored: %w", err)
 	}
 	if source.Data[restoredKey] == copied.Data[restoredKey] {

@@ -47,7 +47,8 @@ func newHarness(t *testing.T) *harness {
 		again.Rollout.Create.Allowed = h.live
 		return &again
 	}}
-	h.controller = NewRevision(&pass.Operator{Source: source, Client: h.resource, Recorder: recorder, Clock: h.now}, Config{
+	cached := h.operand.Core().V1().ConfigMaps().Lister().ConfigMaps(namespace)
+	h.controller = NewRevision(&pass.Operator{Source: source, Client: h.resource, Recorder: recorder, Clock: h.now, Cached: cached}, Config{
 		Kubernetes: h.kube, Client: h.resource, Recorder: recorder,
 		Operand: v1helpers.NewFakeKubeInformersForNamespaces(map[string]informers.SharedInformerFactory{namespace: h.operand}),
 	})
