@@ -180,12 +180,12 @@ func (r *reconciler) carryOut(ctx context.Context, j *judged, p *pass.Pass) {
 
 // makeSigner puts a new signer into its Secret. There is a copy of the one before, if anybody uses that.
 func (r *reconciler) makeSigner(ctx context.Context, j *judged) bool {
-	secret, because := newSecret(namespace, j.signer), "there was none"
+	secret, because := r.draft(j.signer), "there was none"
 	if len(j.facts.Bundle) > 0 {
 		because = "the Secret was deleted"
 	}
 	if stored := r.secrets[j.signer]; stored != nil {
-		secret, because = stored.DeepCopy(), "the one before ends on "+j.facts.Newest.Until.UTC().Format(time.DateOnly)
+		because = "the one before ends on " + j.facts.Newest.Until.UTC().Format(time.DateOnly)
 		if j.facts.Asked {
 			because = "somebody asked for it: " + observe.Shortened(stored.Annotations[askAnnotation])
 		}
@@ -211,10 +211,7 @@ func (r *reconciler) makeSigner(ctx context.Context, j *judged) bool {
 func (r *reconciler) keep(ctx context.Context, a *authority) bool {
 	wanted := r.secrets[a.signer].DeepCopy()
 	describe(wanted, certrotation.CertificateTypeSigner, signerDescription)
-	spare := newSecret(namespace, a.inUse())
-	if stored := r.secrets[a.inUse()]; stored != nil {
-		spare = stored.DeepCopy()
-	}
+	spare := r.draft(a.inUse())
 	spare.Labels, spare.Annotations, spare.Data = wanted.Labels, wanted.Annotations, wanted.Data
 	return r.save(ctx, spare)
 }

@@ -166,10 +166,7 @@ func (r *reconciler) certificates(ctx context.Context, j *judged) {
 
 // certificate stores a certificate from a signer, or what is there if there is none, with all that is said about it.
 func (r *reconciler) certificate(ctx context.Context, leaf *leaf, from *crypto.CA) (good bool) {
-	wanted := newSecret(namespace, leaf.secret)
-	if stored := r.secrets[leaf.secret]; stored != nil {
-		wanted = stored.DeepCopy()
-	}
+	wanted := r.draft(leaf.secret)
 	if from != nil {
 		klog.FromContext(ctx).Info("A certificate is issued", "secret", leaf.secret, "signer", from.Config.Certs[0].Subject.CommonName, "fault", r.faults[leaf.secret])
 		data, err := leaf.issue(from, r.now)

@@ -1,6 +1,7 @@
 package certs
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"fmt"
@@ -115,6 +116,11 @@ func (r *reconciler) copySecret(ctx context.Context, source *corev1.Secret, to s
 
 func newSecret(namespace, name string) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Type: corev1.SecretTypeTLS}
+}
+
+// draft returns a Secret of openshift-etcd to be changed and saved: a copy of the stored one, or a new one.
+func (r *reconciler) draft(name string) *corev1.Secret {
+	return cmp.Or(r.secrets[name].DeepCopy(), newSecret(namespace, name))
 }
 
 // save writes a Secret of openshift-etcd if it differs from what is stored.

@@ -42,10 +42,7 @@ func (r *reconciler) wake(ctx context.Context, a *authority, p *pass.Pass) bool 
 			r.soon = true
 			return true
 		}
-		wanted := newSecret(namespace, a.inUse())
-		if stored := r.secrets[a.inUse()]; stored != nil {
-			wanted = stored.DeepCopy()
-		}
+		wanted := r.draft(a.inUse())
 		wanted.Data = data
 		describe(wanted, certrotation.CertificateTypeSigner, signerDescription)
 		if !r.save(ctx, wanted) {
