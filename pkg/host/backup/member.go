@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -119,7 +118,7 @@ func fromFiles(directory string, silence error) (source, error) {
 	if err != nil {
 		return source{}, err
 	}
-	path := filepath.Join(directory, "member", "snap", "db")
+	path := start.DatabaseIn(directory)
 	file, err := os.Open(path)
 	if err != nil {
 		return source{}, errors.Join(silence, err)

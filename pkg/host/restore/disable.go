@@ -49,10 +49,8 @@ func clusterOf(data start.Data, hostFolder string) (string, error) {
 
 // revisionOf returns the revision of data that etcd does not use; 0 if they cannot be read.
 func revisionOf(directory string) int64 {
-	return backup.LastRevision(databaseIn(directory))
+	return backup.LastRevision(start.DatabaseIn(directory))
 }
-
-func databaseIn(directory string) string { return filepath.Join(directory, "member", "snap", "db") }
 
 // claim lets this host say, if it is disabled, whether it restores.
 func (r *restoring) claim(ctx context.Context, restores bool) error {

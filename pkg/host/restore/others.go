@@ -23,9 +23,6 @@ import (
 )
 
 const (
-	clientPort = 2379
-	peerPort   = 2380
-
 	// elects is how long a cluster with quorum may take until it has a leader again, and hears how long a member may take to hear
 	// that it was removed.
 	elects = 10 * time.Second
@@ -107,7 +104,7 @@ func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
 		asked.Go(func() { others[i].Recorded = r.recorded(ctx, addresses[i]) })
 		asked.Go(func() {
 			others[i].Runs, others[i].Revision = r.runs(ctx, addresses[i])
-			if _, status, err := r.client.Status(ctx, urlOf(addresses[i], clientPort)); err == nil {
+			if _, status, err := r.client.Status(ctx, start.URL(addresses[i], start.ClientPort)); err == nil {
 				others[i].Revision = status.Revision
 			}
 		})
@@ -144,7 +141,7 @@ func (r *restoring) runs(ctx context.Context, address string) (facts.Fact, int64
 	}
 	var asked sync.WaitGroup
 	var listens [2]bool
-	for i, port := range []int{clientPort, peerPort} {
+	for i, port := range []int{start.ClientPort, start.PeerPort} {
 		asked.Go(func() {
 			presented, _ := etcdclient.Meet(ctx, net.JoinHostPort(address, strconv.Itoa(port)), config.Certificates[0])
 			listens[i] = presented != nil

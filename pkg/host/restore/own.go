@@ -8,12 +8,13 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
 // askForOwn refuses before anything is copied. The copy, its backup and what is restored from that are on the disk together.
 func (r *restoring) askForOwn(ctx context.Context) error {
-	info, err := os.Stat(databaseIn(r.DataDirectory))
+	info, err := os.Stat(start.DatabaseIn(r.DataDirectory))
 	if err != nil {
 		// The refusal names a host that has some.
 		return errors.Join(fmt.Errorf("find the data of this host: %w", err), r.ask(ctx))

@@ -28,7 +28,7 @@ func (r *restoring) prepare(ctx context.Context) error {
 	fmt.Fprintln(r.Out, "Restoring it beside the present data, while the old cluster goes on...")
 	work := filepath.Join(r.DataDirectory, unfinished)
 	highest := max(r.contents.Revision, r.newest, int64(r.last.MaxRaftIndex)) + margin
-	peer := urlOf(r.address, peerPort)
+	peer := start.URL(r.address, start.PeerPort)
 	err := r.unpack(ctx, filepath.Join(r.Backup, r.backup.Snapshot), work, r.Out,
 		"--name="+r.Node, "--initial-cluster="+r.Node+"="+peer, "--initial-advertise-peer-urls="+peer,
 		// The id of the cluster comes from it.
@@ -44,7 +44,7 @@ func (r *restoring) prepare(ctx context.Context) error {
 	}
 	r.first = start.Revision{ClusterID: data.Cluster, MaxRevision: highest}
 	r.next.Cluster = start.Cluster{
-		ID: strconv.FormatUint(data.Cluster, 16), Endpoints: []string{urlOf(r.address, clientPort)}, Former: slices.Concat(r.cluster.Endpoints, r.cluster.Former),
+		ID: strconv.FormatUint(data.Cluster, 16), Endpoints: []string{start.URL(r.address, start.ClientPort)}, Former: slices.Concat(r.cluster.Endpoints, r.cluster.Former),
 	}
 	slices.Sort(r.next.Cluster.Former)
 	r.next.Cluster.Former = slices.Compact(r.next.Cluster.Former)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -277,8 +276,4 @@ func refusal(why []reason.Finding) error {
 		lines = append(lines, fmt.Sprintf("%s: %s", f.Message(), f.Unblock()))
 	}
 	return errors.New(strings.Join(lines, "\n"))
-}
-
-func urlOf(address string, port int) string {
-	return "https://" + net.JoinHostPort(address, strconv.Itoa(port))
 }

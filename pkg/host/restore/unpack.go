@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
 const (
@@ -48,13 +49,13 @@ func (r *restoring) unpack(ctx context.Context, snapshot, directory string, prog
 			return errors.Join(ctx.Err(), fmt.Errorf("%s (%w)", lines[len(lines)-1], err))
 		case <-time.After(checkEvery):
 		}
-		info, err := os.Stat(databaseIn(directory))
+		info, err := os.Stat(start.DatabaseIn(directory))
 		if err != nil || info.Size() < written+piece {
 			continue
 		}
 		// A signal fails only if etcdutl has ended.
 		_ = command.Process.Signal(syscall.SIGSTOP)
-		if err := files.Sync(databaseIn(directory)); err != nil {
+		if err := files.Sync(start.DatabaseIn(directory)); err != nil {
 			unwritten = err
 		}
 		_ = command.Process.Signal(syscall.SIGCONT)

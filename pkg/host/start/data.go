@@ -1,11 +1,16 @@
 package start
 
 import (
+	"path/filepath"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
 const memberFolder = "member"
+
+// DatabaseIn returns the path of the database in an etcd data directory.
+func DatabaseIn(directory string) string { return filepath.Join(directory, memberFolder, "snap", "db") }
 
 // ReadData finds out whose data are in an etcd data directory. An error is one of the file system; what etcd could not read
 // either is Damaged.

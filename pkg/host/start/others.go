@@ -43,7 +43,7 @@ func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard 
 	var asked sync.WaitGroup
 	for _, endpoint := range endpoints {
 		u, err := url.Parse(endpoint)
-		if err != nil || urlOf(u.Hostname(), peerPort) == s.PeerURL {
+		if err != nil || URL(u.Hostname(), PeerPort) == s.PeerURL {
 			continue
 		}
 		asked.Go(func() {

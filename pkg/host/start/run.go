@@ -13,14 +13,18 @@ import (
 	"strings"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
 
+// The ports of a member.
 const (
-	clientPort = 2379
-	peerPort   = 2380
+	ClientPort = 2379
+	PeerPort   = facts.PeerPort
+)
 
+const (
 	// pause is how long a member waits before it decides anew, and patience how long before it reports that it has lost its data.
 	pause    = time.Second
 	patience = 20 * time.Second
@@ -143,7 +147,7 @@ func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard ma
 	if net.ParseIP(last.Address) == nil {
 		return s, last, nil, fmt.Errorf("the address of this host is %q, and must be an IP address: the kubelet provides it once the Node has an InternalIP", last.Address)
 	}
-	s.PeerURL = urlOf(last.Address, peerPort)
+	s.PeerURL = URL(last.Address, PeerPort)
 	if len(cluster.Endpoints) == 1 {
 		cluster.Endpoints = append(cluster.Endpoints, cluster.Former...)
 	}
@@ -186,7 +190,8 @@ func (c Config) address() string {
 
 func (c Config) remembered(name string) string { return filepath.Join(c.HostFolder, name) }
 
-func urlOf(address string, port int) string {
+// URL returns that of a member on a host.
+func URL(address string, port int) string {
 	return "https://" + net.JoinHostPort(address, strconv.Itoa(port))
 }
 
@@ -223,7 +228,7 @@ func (c Config) start(ctx context.Context, s Situation, d Decision, last started
 		"ETCD_INITIAL_CLUSTER":             c.initialCluster(s),
 		"ETCD_INITIAL_CLUSTER_STATE":       "existing",
 		"ETCD_INITIAL_ADVERTISE_PEER_URLS": s.PeerURL,
-		"ETCD_ADVERTISE_CLIENT_URLS":       urlOf(last.Address, clientPort),
+		"ETCD_ADVERTISE_CLIENT_URLS":       URL(last.Address, ClientPort),
 	}
 	if threshold := c.defragThreshold(); threshold != "" {
 		environment[thresholdName] = threshold

@@ -21,7 +21,7 @@ func (c Config) defragThreshold() string {
 	if c.removeUnfinishedCopies() {
 		return ""
 	}
-	database, err := os.Stat(filepath.Join(c.DataDirectory, memberFolder, "snap", "db"))
+	database, err := os.Stat(DatabaseIn(c.DataDirectory))
 	var disk unix.Statfs_t
 	if err != nil || unix.Statfs(c.DataDirectory, &disk) != nil || int64(disk.Bavail)*disk.Bsize < 2*database.Size() {
 		return ""
@@ -33,7 +33,7 @@ func (c Config) defragThreshold() string {
 // removeUnfinishedCopies reports whether etcd was killed while it defragmented. On a slow disk the kubelet does that, and would
 // do it again at each start.
 func (c Config) removeUnfinishedCopies() bool {
-	copies, _ := filepath.Glob(filepath.Join(c.DataDirectory, memberFolder, "snap", "db.tmp.*"))
+	copies, _ := filepath.Glob(DatabaseIn(c.DataDirectory) + ".tmp.*")
 	for _, name := range copies {
 		fmt.Fprintln(c.Log, "etcd did not finish its last defragmentation, so it starts without one")
 		// One that stays costs only space.
