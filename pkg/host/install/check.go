@@ -22,11 +22,7 @@ func checkPair(certificate, key []byte, addresses []string, bundle []byte) error
 	if !authorities.AppendCertsFromPEM(bundle) {
 		return errors.New("there is no certificate in the bundle")
 	}
-	for _, der := range pair.Certificate[1:] {
-		if c, err := x509.ParseCertificate(der); err == nil {
-			between.AddCert(c)
-		}
-	}
+	between.AppendCertsFromPEM(certificate)
 	// Members are clients of each other.
 	for _, usage := range []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth} {
 		_, err = pair.Leaf.Verify(x509.VerifyOptions{Roots: authorities, Intermediates: between, KeyUsages: []x509.ExtKeyUsage{usage}})

@@ -1,7 +1,6 @@
 package start
 
 import (
-	"bufio"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -63,21 +62,19 @@ func LastAddress(hostFolder string) (string, error) {
 // isOwnMount reports whether a folder is the root of a file system, by the lines of /proc/self/mountinfo (proc(5)). In a
 // container every volume is a mount. Its root is / only if the host has a mount there too.
 func isOwnMount(mountinfo, folder string) (bool, error) {
-	file, err := os.Open(mountinfo)
+	mounts, err := os.ReadFile(mountinfo)
 	if err != nil {
 		return false, fmt.Errorf("read mounts: %w", err)
 	}
-	defer file.Close()
 	own := false
-	lines := bufio.NewScanner(file)
-	for lines.Scan() {
-		fields := strings.Fields(lines.Text())
+	for line := range strings.Lines(string(mounts)) {
+		fields := strings.Fields(line)
 		// The last mount at a place hides those before it.
 		if len(fields) > 4 && unescape(fields[4]) == filepath.Clean(folder) {
 			own = fields[3] == "/"
 		}
 	}
-	return own, lines.Err()
+	return own, nil
 }
 
 // unescape reads the octal codes that encode blanks in the names of mounts.

@@ -68,7 +68,7 @@ func takeRestored(ctx context.Context, directory, hostFolder string) error {
 			func() error { return move(fresh, present) },
 			func() error { return files.Sync(directory) },
 			// The host is no longer disabled, and must not report that it is.
-			func() error { return remove(filepath.Join(hostFolder, DisabledFile)) },
+			func() error { return os.RemoveAll(filepath.Join(hostFolder, DisabledFile)) },
 		}, steps...)
 	}
 	for _, step := range steps {
@@ -86,13 +86,6 @@ func takeRestored(ctx context.Context, directory, hostFolder string) error {
 // move renames what is there. What is not was moved before.
 func move(from, to string) error {
 	if err := os.Rename(from, to); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	return nil
-}
-
-func remove(path string) error {
-	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return nil

@@ -1,6 +1,7 @@
 package start
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -241,11 +242,8 @@ func (c Config) initialCluster(s Situation) string {
 	var members []string
 	if s.List != nil {
 		for _, m := range s.List.Members {
-			name := m.Name
-			if name == "" {
-				// etcd wants a name for each; that of a member which has not started is not known yet.
-				name = m.ID.String()
-			}
+			// etcd wants a name for each; that of a member which has not started is not known yet.
+			name := cmp.Or(m.Name, m.ID.String())
 			for _, url := range m.PeerURLs {
 				if url != s.PeerURL {
 					members = append(members, name+"="+url)

@@ -2,6 +2,7 @@ package try
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -181,11 +182,5 @@ func reasonIn(output []byte) string {
 			failed = strings.TrimSpace(entry.Msg + ": " + entry.Error + entry.Variable)
 		}
 	}
-	switch {
-	case failed != "":
-		return failed
-	case plain != "":
-		return plain
-	}
-	return "it gave no reason"
+	return cmp.Or(failed, plain, "it gave no reason")
 }
