@@ -13,7 +13,7 @@ import (
 const (
 	pageHead, elementHead = 16, 16
 
-	branchPage, leafPage, metaPage = 1, 2, 4
+	branchPage, leafPage = 1, 2
 
 	// subtree marks an element whose value is a bucket.
 	subtree = 1
@@ -22,7 +22,7 @@ const (
 	minPage       = 512
 	maxPage       = 64 << 10
 	metaLength    = 64
-	// maxPages is how many pages one node may take: a value of 1.5 MiB, etcd's limit, and what people raised it to.
+	// maxNode is how many bytes one node may take: a value of 1.5 MiB, etcd's limit, and what people raised it to.
 	maxNode = 256 << 20
 )
 

@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -63,21 +64,16 @@ type Backup struct {
 
 // Find returns the backups in a folder, from old to new. Those without a manifest are of cluster-backup.sh before there was one.
 func Find(folder string) ([]Backup, error) {
-	pattern := filepath.Join(escape(folder), snapshotPrefix+"*"+snapshotSuffix)
-	snapshots, err := filepath.Glob(pattern)
-	sealed, _ := filepath.Glob(pattern + encrypted)
-	if err != nil {
-		return nil, fmt.Errorf("list backups: %w", err)
-	}
+	const pattern = snapshotPrefix + "*" + snapshotSuffix
 	var found []Backup
-	for _, path := range append(snapshots, sealed...) {
-		plain := strings.TrimSuffix(path, encrypted)
-		if path != plain && files.Exists(plain) {
+	for _, snapshot := range append(namesIn(folder, pattern), namesIn(folder, pattern+encrypted)...) {
+		plain := strings.TrimSuffix(snapshot, encrypted)
+		if snapshot != plain && files.Exists(filepath.Join(folder, plain)) {
 			// Somebody has decrypted it.
 			continue
 		}
-		name := strings.TrimSuffix(strings.TrimPrefix(filepath.Base(plain), snapshotPrefix), snapshotSuffix)
-		b := Backup{Folder: folder, Snapshot: filepath.Base(path)}
+		name := strings.TrimSuffix(strings.TrimPrefix(plain, snapshotPrefix), snapshotSuffix)
+		b := Backup{Folder: folder, Snapshot: snapshot}
 		if path := filepath.Join(folder, manifestPrefix+name+manifestSuffix); files.Exists(path) {
 			b.Manifest = &Manifest{}
 			if err := files.ReadJSON(path, b.Manifest); err != nil {
@@ -132,7 +128,9 @@ func describe(path string) (File, error) {
 	return File{Bytes: size, SHA256: hex.EncodeToString(sum.Sum(nil))}, err
 }
 
-// escape lets Glob take the name of a folder literally.
-func escape(folder string) string {
-	return strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`).Replace(folder)
+// namesIn returns the names in a folder that match a pattern. The name of the folder is taken literally.
+func namesIn(folder, pattern string) []string {
+	// Glob fails only for a malformed pattern.
+	names, _ := fs.Glob(os.DirFS(filepath.Clean(folder)), pattern)
+	return names
 }

@@ -16,9 +16,6 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 )
 
-// minSector is what the size of every database is a multiple of. What is more is the hash that etcd appends.
-const minSector = 512
-
 // Contents is what a snapshot says of itself.
 type Contents struct {
 	// Revision is that of the last change, and Keys is how many keys there are.
@@ -95,8 +92,9 @@ func checkHash(file *os.File) (File, error) {
 	if err != nil {
 		return File{}, err
 	}
+	// A database consists of whole pages. What is more is the hash that etcd appends.
 	database := info.Size() - sha256.Size
-	if database <= 0 || database%minSector != 0 {
+	if database <= 0 || database%minPage != 0 {
 		return File{}, errors.New("the snapshot was cut off: its hash is missing")
 	}
 	sum, appended := sha256.New(), make([]byte, sha256.Size)

@@ -240,17 +240,16 @@ func (s *steady) Write(content []byte) (int, error) {
 }
 
 // clean removes what is left of backups that were not finished, or were being deleted.
-func clean(folder string) error {
-	rests, err := filepath.Glob(filepath.Join(escape(folder), unfinished+"*"))
-	for _, rest := range rests {
-		name := strings.TrimPrefix(filepath.Base(rest), unfinished)
+func clean(folder string) (err error) {
+	for _, rest := range namesIn(folder, unfinished+"*") {
+		name := strings.TrimPrefix(rest, unfinished)
 		// Without its snapshot a backup does not count.
 		if !has(folder, snapshotPrefix+name+snapshotSuffix) {
 			for _, part := range []string{manifestPrefix + name + manifestSuffix, resourcesPrefix + name + resourcesSuffix, resourcesPrefix + name + resourcesSuffix + encrypted} {
 				err = errors.Join(err, os.RemoveAll(filepath.Join(folder, part)))
 			}
 		}
-		err = errors.Join(err, os.RemoveAll(rest))
+		err = errors.Join(err, os.RemoveAll(filepath.Join(folder, rest)))
 	}
 	return err
 }

@@ -21,10 +21,8 @@ const (
 // EndEtcd ends the etcd of this host's static pod, and returns when it is gone. The kubelet starts the next one. A changed manifest
 // would not do that: a kubelet that has not heard the API server since it started deletes no pod.
 func EndEtcd() error {
-	lines, err := filepath.Glob("/proc/[0-9]*/cmdline")
-	if err != nil {
-		return fmt.Errorf("list processes: %w", err)
-	}
+	// Glob fails only for a malformed pattern.
+	lines, _ := filepath.Glob("/proc/[0-9]*/cmdline")
 	for _, path := range lines {
 		// A process that has ended has no line.
 		line, err := os.ReadFile(path)
