@@ -3,7 +3,6 @@ package restore
 import (
 	"cmp"
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"net"
@@ -147,22 +146,20 @@ func (r *restoring) runs(ctx context.Context, address string) (facts.Fact, int64
 			listens[i] = presented != nil
 		})
 	}
-	disabled, revision := r.isDisabled(ctx, address, config)
+	var disabled start.Disabled
+	own, err := clusterOf(r.data, r.HostFolder)
+	if err == nil {
+		err = serve.Ask(ctx, address, "/disabled", config, &disabled)
+	}
 	asked.Wait()
 	switch {
 	case listens[0] || listens[1]:
 		return facts.True, 0
-	case disabled:
-		return facts.False, revision
+	case err == nil && disabled.Cluster != "" && disabled.Cluster == own && !disabled.Restores:
+		// etcd does not start there with the data of the old cluster.
+		return facts.False, disabled.Revision
 	}
 	return facts.Unknown, 0
-}
-
-// isDisabled reports whether a host says that etcd does not start there with the data of the old cluster, and their revision.
-func (r *restoring) isDisabled(ctx context.Context, address string, config *tls.Config) (bool, int64) {
-	var disabled start.Disabled
-	own, err := clusterOf(r.data, r.HostFolder)
-	return err == nil && serve.Ask(ctx, address, "/disabled", config, &disabled) == nil && disabled.Cluster != "" && disabled.Cluster == own && !disabled.Restores, disabled.Revision
 }
 
 // ask refuses early what will not be possible.

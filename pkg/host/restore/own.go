@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 
@@ -35,22 +34,15 @@ func (r *restoring) saveOwn(ctx context.Context) error {
 	err := wal.GoOnAlone(data)
 	if err == nil {
 		err = r.serve(ctx, data, func(ctx context.Context, endpoint string) error {
-			return write(filepath.Join(r.Backup, "snapshot_own.db"), func(to io.Writer) error { return r.client.Snapshot(ctx, endpoint, to) })
+			file, err := os.OpenFile(filepath.Join(r.Backup, "snapshot_own.db"), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
+			if err != nil {
+				return err
+			}
+			return errors.Join(r.client.Snapshot(ctx, endpoint, file), file.Close())
 		}, "--force-new-cluster")
 	}
 	if err != nil {
 		return fmt.Errorf("read the data of this host (if only their log is damaged, cluster-backup.sh makes a backup of them that can be restored): %w", err)
 	}
 	return os.RemoveAll(data)
-}
-
-func write(path string, content func(io.Writer) error) error {
-	file, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
-	if err != nil {
-		return err
-	}
-	if err := content(file); err != nil {
-		return err
-	}
-	return file.Close()
 }

@@ -57,8 +57,12 @@ func (r *restoring) prepare(ctx context.Context) error {
 
 // try lets etcd serve the restored data on ports of its own, and notes whose place this cluster takes.
 func (r *restoring) try(ctx context.Context, work string) error {
-	replaced := []uint64{}
-	for _, id := range []string{r.cluster.ID, r.manifestCluster()} {
+	known := []string{r.cluster.ID}
+	if r.backup.Manifest != nil {
+		known = append(known, r.backup.Manifest.Cluster)
+	}
+	var replaced []uint64
+	for _, id := range known {
 		if id, err := strconv.ParseUint(id, 16, 64); err == nil && id != 0 {
 			replaced = append(replaced, id)
 		}
@@ -92,13 +96,6 @@ func (r *restoring) serve(ctx context.Context, data string, while func(ctx conte
 		}, flags...),
 		Data: data, Patience: patience, Log: io.Discard, While: while,
 	})
-}
-
-func (r *restoring) manifestCluster() string {
-	if r.backup.Manifest == nil {
-		return ""
-	}
-	return r.backup.Manifest.Cluster
 }
 
 func (r *restoring) program(name string) string { return filepath.Join(r.HostFolder, "bin", name) }
