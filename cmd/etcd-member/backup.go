@@ -22,7 +22,7 @@ import (
 const backups = "/var/lib/etcd-auto-backup"
 
 func backupCommand() *cobra.Command {
-	c := backup.Config{Endpoint: local, Now: time.Now, Log: os.Stderr}
+	c := backup.Config{Now: time.Now, Log: os.Stderr}
 	var hourly bool
 	var host, result, keys string
 	var keep int
@@ -53,13 +53,12 @@ The data of a member that is cut off may be old: then the names of the files say
 				backup.Keep(command.Context(), c, folder)
 				return nil
 			}
-			take := backup.Take
+			var made backup.Backup
 			if keep > 0 || gib > 0 {
-				take = func(ctx context.Context, c backup.Config, folder string) (backup.Backup, error) {
-					return backup.TakeForSchedule(ctx, c, folder, keep, gib<<30)
-				}
+				made, err = backup.TakeForSchedule(command.Context(), c, folder, keep, gib<<30)
+			} else {
+				made, err = backup.Take(command.Context(), c, folder)
 			}
-			made, err := take(command.Context(), c, folder)
 			if err != nil {
 				return fmt.Errorf("no backup was made: %w", err)
 			}
@@ -105,7 +104,7 @@ func findCertificate(files *etcdclient.TLSFiles) error {
 	if err != nil || len(keys) == 0 {
 		return fmt.Errorf("there is no key of an etcd member in %s: run this on a control-plane host, as root", certificates)
 	}
-	files.Key, files.Certificate = keys[0], keys[0][:len(keys[0])-len("key")]+"crt"
+	files.Key, files.Certificate = keys[0], strings.TrimSuffix(keys[0], ".key")+".crt"
 	files.Authorities = filepath.Join(certificates, "configmaps/etcd-all-bundles/server-ca-bundle.crt")
 	return nil
 }

@@ -18,13 +18,6 @@ const (
 	StatusUsage  = 2
 )
 
-// failure marks an error that a subcommand returned while it ran. Every other
-// error comes from cobra before the subcommand started, so it is about usage.
-type failure struct{ err error }
-
-func (f failure) Error() string { return f.err.Error() }
-func (f failure) Unwrap() error { return f.err }
-
 // Execute runs root with args (without the program's name) and returns the exit
 // status: StatusOK, StatusUsage when the command line itself is wrong (unknown
 // or missing subcommand, unknown flag, wrong arguments), StatusFailed when the
@@ -37,7 +30,9 @@ func Execute(root *cobra.Command, args []string, stdout, stderr io.Writer) int {
 	// cobra prints the whole help below each error, which hides the error.
 	root.SilenceErrors = true
 	root.SilenceUsage = true
-	markFailures(root)
+	// An error before a subcommand started comes from cobra, so it is about usage.
+	started := false
+	noteStart(root, &started)
 	if !root.Runnable() {
 		// Without this a container that lost its arguments would print the
 		// help and exit 0, and look as if it had done its work.
@@ -52,7 +47,7 @@ func Execute(root *cobra.Command, args []string, stdout, stderr io.Writer) int {
 		return StatusOK
 	}
 	fmt.Fprintf(stderr, "error: %s\n", printable(err.Error()))
-	if errors.As(err, &failure{}) {
+	if started {
 		return StatusFailed
 	}
 	fmt.Fprintf(stderr, "See '%s --help'.\n", ran.CommandPath())
@@ -69,18 +64,15 @@ func printable(message string) string {
 	return strings.Join(lines, "\n")
 }
 
-// markFailures wraps the RunE of every command below c, so that Execute can
-// see where an error comes from.
-func markFailures(c *cobra.Command) {
+// noteStart has c and every command below it set started when it runs.
+func noteStart(c *cobra.Command, started *bool) {
 	if run := c.RunE; run != nil {
 		c.RunE = func(c *cobra.Command, args []string) error {
-			if err := run(c, args); err != nil {
-				return failure{err}
-			}
-			return nil
+			*started = true
+			return run(c, args)
 		}
 	}
 	for _, sub := range c.Commands() {
-		markFailures(sub)
+		noteStart(sub, started)
 	}
 }

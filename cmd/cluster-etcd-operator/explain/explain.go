@@ -56,9 +56,11 @@ oc adm inspect (a directory or a tar.gz of one), also of a cluster where this op
 			}
 			return nil
 		},
-		RunE: func(c *cobra.Command, _ []string) error {
-			document, err := fromDirectory(fromDir)
-			if fromDir == "" {
+		RunE: func(c *cobra.Command, _ []string) (err error) {
+			var document *explain.Explanation
+			if fromDir != "" {
+				document, err = fromDirectory(fromDir)
+			} else {
 				document, err = fromCluster(c.Context(), kubeconfig)
 			}
 			if err != nil {
@@ -95,9 +97,6 @@ func encode(document *explain.Explanation, format string) ([]byte, error) {
 
 // fromDirectory returns what the operator published before a directory was gathered. Without that, it judges the files.
 func fromDirectory(path string) (*explain.Explanation, error) {
-	if path == "" {
-		return nil, nil
-	}
 	gathered, err := mustgather.Read(path)
 	if err != nil {
 		return nil, err

@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,19 +25,13 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/lease"
 )
 
-const (
-	// component names the operator in events.
-	component = "openshift-cluster-etcd-operator"
-)
-
-type options struct {
-	record string
-}
+// component names the operator in events.
+const component = "openshift-cluster-etcd-operator"
 
 // NewCommand returns the subcommand `operator`. The command ends on SIGTERM or SIGINT, when it loses the lease, or when a file that
 // it was started from changes. Whoever runs it starts it again.
 func NewCommand() *cobra.Command {
-	var o options
+	var record string
 	// The command of this configuration would ignore the lease's times in the configuration file; it is here for what it
 	// does with files and certificates, and is run below.
 	base := controllercmd.NewControllerCommandConfig(component, version.Info{GitVersion: buildversion.Get()}, nil, clock.RealClock{})
@@ -48,15 +43,15 @@ Serves /healthz and /metrics with and without the lease.`
 	c.Args = cobra.NoArgs
 	c.Run = nil
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		return run(c, base, o)
+		return run(c, base, record)
 	}
-	c.Flags().StringVar(&o.record, "record", "", "append what each pass saw and decided to this file, one JSON object a line")
+	c.Flags().StringVar(&record, "record", "", "append what each pass saw and decided to this file, one JSON object a line")
 	return c
 }
 
 // run is library-go's StartController, with the lease's times taken from the configuration file and an identity that
 // the membership controller can compare the lease with.
-func run(c *cobra.Command, base *controllercmd.ControllerCommandConfig, o options) error {
+func run(c *cobra.Command, base *controllercmd.ControllerCommandConfig, record string) error {
 	logs.InitLogs()
 	defer logs.FlushLogs()
 	// must-gather asks for profiles.
@@ -74,9 +69,7 @@ func run(c *cobra.Command, base *controllercmd.ControllerCommandConfig, o option
 	if err != nil {
 		return fmt.Errorf("provide serving certificate: %w", err)
 	}
-	if address := text("listen"); address != "" {
-		config.ServingInfo.BindAddress = address
-	}
+	config.ServingInfo.BindAddress = cmp.Or(text("listen"), config.ServingInfo.BindAddress)
 	files, err := c.Flags().GetStringArray("terminate-on-files")
 	if err != nil {
 		return err
@@ -89,7 +82,7 @@ func run(c *cobra.Command, base *controllercmd.ControllerCommandConfig, o option
 	stuck := health.New(health.Config{Clock: clock.RealClock{}})
 	settings := operator.Settings{
 		Identity: identity, LeaseName: leaseName(config.LeaderElection), LeaseNamespace: config.LeaderElection.Namespace,
-		Record: o.record, Health: stuck, Environment: operator.EnvironmentFrom(os.Getenv),
+		Record: record, Health: stuck, Environment: operator.EnvironmentFrom(os.Getenv),
 	}
 	// Either may be what a new certificate, configuration or token ends the process by.
 	changed := make(chan struct{})
@@ -137,8 +130,5 @@ func newIdentity() (string, error) {
 }
 
 func leaseName(l configv1.LeaderElection) string {
-	if l.Name != "" {
-		return l.Name
-	}
-	return lease.DefaultName
+	return cmp.Or(l.Name, lease.DefaultName)
 }

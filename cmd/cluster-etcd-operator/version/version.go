@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// version is set by the build (-ldflags "-X .../pkg/cmd/version.version=..."). A
+// version is set by the build (VERSION_VARIABLE in the Makefile). A
 // plain `go build` sets nothing and then says so instead of inventing a number.
 var version = "unknown"
 
