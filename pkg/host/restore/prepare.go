@@ -20,6 +20,8 @@ const (
 	margin = 1_000_000_000
 	// patience is how long etcd may take for a large database.
 	patience = 30 * time.Minute
+	// maxLearners is as in the pod. etcd refuses data that have more learners.
+	maxLearners = "8"
 )
 
 // prepare restores the backup beside the data, and sees that etcd serves it.
@@ -89,8 +91,7 @@ func (r *restoring) serve(ctx context.Context, data string, while func(ctx conte
 	return try.Run(ctx, try.Config{
 		Command: append([]string{
 			r.program("etcd"), "--logger=zap", "--log-level=warn", "--quota-backend-bytes=" + strconv.Itoa(64<<30),
-			// As in the pod. etcd refuses data that have more learners.
-			"--max-learners=8",
+			"--max-learners=" + maxLearners,
 			"--client-cert-auth", "--trusted-ca-file=" + r.TLS.Authorities, "--cert-file=" + r.TLS.Certificate, "--key-file=" + r.TLS.Key,
 			"--peer-client-cert-auth", "--peer-trusted-ca-file=" + r.TLS.Authorities, "--peer-cert-file=" + r.TLS.Certificate, "--peer-key-file=" + r.TLS.Key,
 		}, flags...),

@@ -103,3 +103,14 @@ exit 1`
 		t.Errorf("it says %q, and ends with %v", &progress, err)
 	}
 }
+
+// R5.6: with a lower limit than the pod's, etcd would refuse the data of a cluster that had many learners.
+func TestARestoreAllowsAsManyLearnersAsThePod(t *testing.T) {
+	pod, err := os.ReadFile("../../../bindata/etcd/pod.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := `{name: ETCD_MAX_LEARNERS, value: "` + maxLearners + `"}`; !strings.Contains(string(pod), want) {
+		t.Errorf("the pod lacks %s", want)
+	}
+}
