@@ -6,8 +6,8 @@ FROM ${BUILDER_IMAGE} AS builder
 ARG VERSION=unknown
 WORKDIR /src
 COPY . .
-# The binary must not depend on the C library of the image that built it.
-RUN CGO_ENABLED=0 make build VERSION="${VERSION}"
+# The binary must not depend on the C library of the image that built it. Its libraries are fully optimised.
+RUN CGO_ENABLED=0 make build LIBRARY_FLAGS= VERSION="${VERSION}"
 
 FROM ${BASE_IMAGE}
 COPY --from=builder /src/bin/cluster-etcd-operator /src/bin/etcd-member /usr/bin/

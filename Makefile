@@ -5,7 +5,8 @@ SHELL := bash
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
 
-GO ?= go
+include hack/go.mk
+
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 VERSION_VARIABLE := github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/version.version
 # Time spent on each fuzz target by `make test-fuzz`.
@@ -24,8 +25,8 @@ help: ## Print the targets
 
 .PHONY: build
 build: ## Build the operator into bin/
-	@echo 'building the operator: 3 to 7 minutes on 2 cores the first time, seconds later on'
-	$(GO) build -trimpath -ldflags '-X $(VERSION_VARIABLE)=$(VERSION)' -o bin/ ./cmd/...
+	@echo 'building the operator: about 3 minutes on 2 cores the first time, seconds later on'
+	$(GO_BUILD) -ldflags '-X $(VERSION_VARIABLE)=$(VERSION)' -o bin/ ./cmd/...
 
 .PHONY: verify
 verify: ## Run every static check, list all failures at the end

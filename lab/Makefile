@@ -5,9 +5,7 @@ SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
 
-GO ?= go
-# As the parts are built: otherwise everything is compiled a second time.
-export GOFLAGS := $(GOFLAGS) -trimpath
+include ../hack/go.mk
 
 .PHONY: help
 help: ## Print the targets
@@ -19,7 +17,8 @@ build: command ## Build the command etcdlab into ../bin and the parts it runs in
 
 .PHONY: command
 command:
-	$(GO) build -trimpath -o ../bin/etcdlab ./cmd/etcdlab
+	@echo 'building etcdlab: about 40 seconds the first time, with downloads'
+	$(GO_BUILD) -o ../bin/etcdlab ./cmd/etcdlab
 
 .PHONY: lab
 lab: operator command ## Start the lab with the operator and watch it

@@ -53,9 +53,9 @@ var machineSet = part{name: "machineset", program: "github.com/openshift/cluster
 // which would compile all of it.
 const tags = "kubernetes"
 
-// gcflags save a third of the time that Kubernetes takes to compile, by leaving out
-// inlining and debug information.
-const gcflags = "k8s.io/kubernetes/...=-l -dwarf=false"
+// CompilerFlags leave inlining and debug information out of Kubernetes' modules.
+// They are those of hack/go.mk, so that what make has compiled is used again.
+const CompilerFlags = "-gcflags=k8s.io/...=-l -dwarf=false"
 
 // The kubelet parses its own version and refuses the default.
 const ldflags = "-s -w -X k8s.io/component-base/version.gitVersion=v1.36.3" +
@@ -178,7 +178,7 @@ func build(ctx context.Context, module, folder string, programs []part, expected
 		return fmt.Errorf("make folder for new programs: %w", err)
 	}
 	defer os.RemoveAll(fresh)
-	arguments := []string{"build", "-v", "-trimpath", "-tags", tags, "-gcflags", gcflags, "-ldflags", ldflags, "-o", fresh}
+	arguments := []string{"build", "-v", "-trimpath", "-tags", tags, CompilerFlags, "-ldflags", ldflags, "-o", fresh}
 	var names []string
 	for _, p := range programs {
 		arguments = append(arguments, p.program)
@@ -191,6 +191,8 @@ func build(ctx context.Context, module, folder string, programs []part, expected
 	}
 	command := exec.CommandContext(ctx, "go", arguments...)
 	command.Dir = module
+	// As in hack/go.mk.
+	command.Env = append(os.Environ(), "GOGC=off", "GOMEMLIMIT=2GiB")
 	output := &counter{progress: progress, began: began, said: began, now: time.Now}
 	command.Stdout, command.Stderr = output, output
 	if err := command.Run(); err != nil {
@@ -216,7 +218,7 @@ func fileName(program string) string {
 // of the module, and the part's own sources.
 func (p part) key(repository, module, version string) (string, error) {
 	hash := sha256.New()
-	fmt.Fprintln(hash, version, runtime.GOARCH, p.name, p.program, tags, gcflags, ldflags)
+	fmt.Fprintln(hash, version, runtime.GOARCH, p.name, p.program, tags, CompilerFlags, ldflags)
 	for _, file := range []string{"go.mod", "go.sum"} {
 		data, err := os.ReadFile(filepath.Join(repository, module, file))
 		if err != nil {

@@ -121,6 +121,13 @@ func TestTheLabHasTheVersionsOfTheOperator(t *testing.T) {
 	}
 }
 
+func TestTheLabHasTheCompilerFlagsOfMake(t *testing.T) {
+	flags, err := os.ReadFile("../../hack/go.mk")
+	if err != nil || !strings.Contains(string(flags), "'"+CompilerFlags+"'") {
+		t.Errorf("hack/go.mk lacks %s (%v)", CompilerFlags, err)
+	}
+}
+
 // versions returns what the go.mod of a folder requires.
 func versions(t *testing.T, dir string) map[string]string {
 	t.Helper()

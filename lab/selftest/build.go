@@ -10,6 +10,8 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/lab/parts"
 )
 
 // Build builds the operator that the entry breaks, as the file target.
@@ -55,7 +57,7 @@ func (e Entry) build(ctx context.Context, repository string, arguments ...string
 	if err := os.WriteFile(overlay, data, 0o600); err != nil {
 		return err
 	}
-	command := exec.CommandContext(ctx, "go", append([]string{"build", "-trimpath", "-overlay", overlay}, arguments...)...)
+	command := exec.CommandContext(ctx, "go", append([]string{"build", "-trimpath", parts.CompilerFlags, "-overlay", overlay}, arguments...)...)
 	command.Dir = repository
 	if output, err := command.CombinedOutput(); err != nil {
 		return fmt.Errorf("build an operator that breaks %s: %w\n%s", e.Rule, err, output)
