@@ -12,6 +12,7 @@ import (
 	operatorv1alpha1 "github.com/openshift/api/operator/v1alpha1"
 	applyoperatorv1alpha1 "github.com/openshift/client-go/operator/applyconfigurations/operator/v1alpha1"
 	operatorclient "github.com/openshift/client-go/operator/clientset/versioned/typed/operator/v1alpha1"
+	"github.com/openshift/library-go/pkg/operator/resource/resourceapply"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -210,7 +211,8 @@ func (c *requests) delete(ctx context.Context, b *operatorv1alpha1.EtcdBackup) e
 	if err := c.MayWrite(ctx); err != nil {
 		return err
 	}
-	if err := c.Pods.Pods(namespace).Delete(ctx, podName(b), metav1.DeleteOptions{}); err != nil && !apierrors.IsNotFound(err) {
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: podName(b)}}
+	if _, _, err := resourceapply.DeletePod(ctx, c.Pods, c.Recorder, pod); err != nil {
 		return fmt.Errorf("delete the pod for EtcdBackup %s: %w", b.Name, err)
 	}
 	return nil

@@ -7,7 +7,9 @@ import (
 	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
+	"github.com/openshift/library-go/pkg/operator/resource/resourceapply"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
@@ -112,9 +114,9 @@ func isDone(status *operatorv1.StaticPodOperatorStatus, wanted *plan) bool {
 // carryOut deletes pods first, so that none replaces a manifest without permission. The target is in the status
 // before its pod is made, at a later pass.
 func (c *controller) carryOut(ctx context.Context, p *pass.Pass, wanted *plan) error {
-	pods := c.Pods.Pods(namespace)
 	for _, name := range wanted.Delete {
-		if err := pods.Delete(ctx, name, metav1.DeleteOptions{}); err != nil && !apierrors.IsNotFound(err) {
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+		if _, _, err := resourceapply.DeletePod(ctx, c.Pods, c.Recorder, pod); err != nil {
 			return fmt.Errorf("delete pod %s: %w", name, err)
 		}
 		klog.FromContext(ctx).Info("installer pod deleted", "pod", name)
@@ -131,7 +133,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, wanted *plan) e
 		if err != nil {
 			return err
 		}
-		if _, err := pods.Create(ctx, pod, metav1.CreateOptions{FieldManager: Name}); err != nil && !apierrors.IsAlreadyExists(err) {
+		if _, err := c.Pods.Pods(namespace).Create(ctx, pod, metav1.CreateOptions{FieldManager: Name}); err != nil && !apierrors.IsAlreadyExists(err) {
 			return fmt.Errorf("create pod %s: %w", w.Name, err)
 		}
 		klog.FromContext(ctx).Info("installer pod created", "pod", w.Name, "node", w.Node, "revision", w.Revision)

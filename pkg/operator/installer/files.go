@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/openshift/library-go/pkg/operator/resource/resourceapply"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -110,14 +111,15 @@ func (c *controller) replace(ctx context.Context, wanted *corev1.Pod) error {
 	if err := c.MayWrite(ctx); err != nil {
 		return err
 	}
-	pods := c.Pods.Pods(namespace)
-	if err := pods.Delete(ctx, wanted.Name, metav1.DeleteOptions{}); err == nil {
-		// Its name is free again at one of the next passes.
-		return nil
-	} else if !apierrors.IsNotFound(err) {
+	_, deleted, err := resourceapply.DeletePod(ctx, c.Pods, c.Recorder, wanted)
+	if err != nil {
 		return fmt.Errorf("delete pod %s: %w", wanted.Name, err)
 	}
-	if _, err := pods.Create(ctx, wanted, metav1.CreateOptions{FieldManager: Name}); err != nil && !apierrors.IsAlreadyExists(err) {
+	if deleted {
+		// Its name is free again at one of the next passes.
+		return nil
+	}
+	if _, err := c.Pods.Pods(namespace).Create(ctx, wanted, metav1.CreateOptions{FieldManager: Name}); err != nil && !apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("create pod %s: %w", wanted.Name, err)
 	}
 	klog.FromContext(ctx).Info("host files are brought", "node", wanted.Spec.NodeName)
