@@ -44,7 +44,8 @@ func AskHosts(files etcdclient.TLSFiles) Ask {
 		if err != nil {
 			return status, err
 		}
-		return status, serve.Ask(ctx, address, "/backup", config, &status)
+		err = serve.Ask(ctx, address, "/backup", config, &status)
+		return status, err
 	}
 }
 

@@ -55,7 +55,7 @@ func (c *controller) compare(ctx context.Context, p *pass.Pass) {
 	var voters []etcdclient.Member
 	for _, m := range p.Etcd.Members {
 		if names[m.ID] != "" {
-			voters = append(voters, etcdclient.Member{ID: m.ID, Name: m.Name, ClientURLs: m.ClientURLs})
+			voters = append(voters, m)
 		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, limit)
