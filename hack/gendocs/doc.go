@@ -3,5 +3,5 @@
 //
 // Both ways it fails when the code and the written documents disagree: a Reason whose rule docs/rules.md does not have, a
 // comment that cites a rule or an invariant that is not written down, a function or test in docs/invariants.md that is not
-// in the tree, a record of a decision that docs/adr/README.md does not list.
+// in the tree.
 package main

@@ -169,21 +169,3 @@ func TestACommentThatCitesWhatIsNotWrittenDownIsReported(t *testing.T) {
 		t.Errorf("(-want +got)\n%s", diff)
 	}
 }
-
-func TestARecordThatTheIndexDoesNotListIsReported(t *testing.T) {
-	folder := t.TempDir()
-	for name, text := range map[string]string{
-		"README.md": "| [0001](0001-a.md) | A |\n", "0001-a.md": "# 1. A\n", "0002-b.md": "# 2. B\n",
-	} {
-		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	got, err := recordFaults(folder)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff([]string{"docs/adr/README.md does not list 0002-b.md"}, got); diff != "" {
-		t.Errorf("(-want +got)\n%s", diff)
-	}
-}

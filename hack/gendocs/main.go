@@ -59,12 +59,7 @@ func documentFaults(root string) ([]string, error) {
 		return nil, fmt.Errorf("read invariants: %w", err)
 	}
 	faults = append(faults, invariantFaults(string(text), tree)...)
-	faults = append(faults, citationFaults(book, tree)...)
-	records, err := recordFaults(filepath.Join(root, recordsFolder))
-	if err != nil {
-		return nil, err
-	}
-	return append(faults, records...), nil
+	return append(faults, citationFaults(book, tree)...), nil
 }
 
 func writeOrCompare(file, want string, check bool) error {

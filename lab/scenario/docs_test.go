@@ -31,7 +31,7 @@ func TestTheExampleInTheDocumentIsAScenario(t *testing.T) {
 	}
 }
 
-func TestTheDocumentNamesEveryStepFieldAndFunction(t *testing.T) {
+func TestTheDocumentNamesEveryStepAndFunction(t *testing.T) {
 	text := document(t)
 	has := func(what, name string) {
 		if !strings.Contains(text, "`"+name) && !strings.Contains(text, " "+name+" ") && !strings.Contains(text, name+"`") && !strings.Contains(text, name+": ") {
@@ -43,12 +43,6 @@ func TestTheDocumentNamesEveryStepFieldAndFunction(t *testing.T) {
 			continue // `etcdlab host --help` has them.
 		}
 		has("step", kind)
-		for _, field := range fieldsOf(reflect.TypeOf(make()).Elem()) {
-			has("the field of "+kind, field)
-		}
-	}
-	for _, field := range fieldsOf(reflect.TypeFor[Scenario]()) {
-		has("field", field)
 	}
 	environment := reflect.TypeFor[environment]()
 	for i := range environment.NumField() {

@@ -40,7 +40,8 @@ type Scenario struct {
 	// NextEtcd is the version of etcd in image next-etcd, such as v3.7.4.
 	NextEtcd string `yaml:"next-etcd"`
 	// FormerOperator begins with a cluster of the operator that OpenShift ships today. Ours is
-	// stopped until a step starts it.
+	// stopped until a step starts it. In any scenario, command `former-operator come-back IMAGE`
+	// plays the way back.
 	FormerOperator bool `yaml:"former-operator"`
 	// ByHand runs no operator: the steps do its part.
 	ByHand bool `yaml:"by-hand"`
@@ -100,7 +101,7 @@ type Step struct {
 	Action any
 }
 
-// The actions. Deadlines that are not given have defaults, see docs/lab.md.
+// The actions. Deadlines that are not given have defaults in package player.
 type (
 	// Create makes a Machine (Like copies another one's role and zone), a host
 	// without a Machine, or any object.
@@ -177,7 +178,9 @@ type (
 		As            string         `yaml:"as"`
 		Expect        string         `yaml:"expect"`
 	}
-	// Operator does one of faults.OnOperator, or undoes it.
+	// Operator does one of faults.OnOperator, or undoes it. A Run can write
+	// variables for its next start, such as IMAGE=next-etcd, to file
+	// operator.environment.
 	Operator struct {
 		Do string `yaml:"do"`
 	}
