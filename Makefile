@@ -25,7 +25,7 @@ help: ## Print the targets
 
 .PHONY: build
 build: ## Build the operator into bin/
-	@echo 'building the operator: about 3 minutes on 2 cores the first time, seconds later on'
+	@echo 'building the operator: about 4 minutes on 2 cores the first time, seconds later on'
 	$(GO_BUILD) -ldflags '-X $(VERSION_VARIABLE)=$(VERSION)' -o bin/ ./cmd/...
 
 .PHONY: verify
