@@ -22,7 +22,7 @@ func Asset(name string) ([]byte, error) {
 }
 
 // MustDecode returns a manifest as a new T. It panics for a name or a manifest
-// that does not fit: both are compiled in, so no test of the caller would pass.
+// that does not fit: both are compiled in, so any test of the caller finds that.
 func MustDecode[T any](name string) *T {
 	decoded := new(T)
 	content, err := Asset(name)

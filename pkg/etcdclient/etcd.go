@@ -131,7 +131,7 @@ func (p perHandshake) ClientHandshake(ctx context.Context, authority string, con
 	return credentials.NewTLS(config).ClientHandshake(ctx, authority, conn)
 }
 
-// Clone of what is embedded would lose the handshake above.
+// Clone returns p. The embedded Clone would drop ClientHandshake.
 func (p perHandshake) Clone() credentials.TransportCredentials { return p }
 
 type etcdConn struct {

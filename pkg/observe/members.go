@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 // convertMembers joins the member list with the probes of the same pass.
@@ -14,14 +15,14 @@ func (c *conversion) convertMembers() {
 	for _, p := range c.Etcd.Probes {
 		probes[p.Member] = p
 	}
-	quorumAnswered := c.quorumOfVoters(func(m Member) bool { return probes[m.ID].Served.Holds() })
+	quorumAnswered := c.quorumOfVoters(func(m etcdclient.Member) bool { return probes[m.ID].Served.Holds() })
 	for _, from := range c.Etcd.Members {
 		c.s.Members = append(c.s.Members, c.convertMember(from, probes[from.ID], quorumAnswered))
 	}
 	c.s.Leader = c.leader(probes)
 }
 
-func (c *conversion) convertMember(from Member, probe Probe, quorumAnswered bool) facts.Member {
+func (c *conversion) convertMember(from etcdclient.Member, probe Probe, quorumAnswered bool) facts.Member {
 	m := facts.Member{
 		ID: from.ID, Name: from.Name, PeerURLs: from.PeerURLs,
 		Started: from.Started(), Learner: from.Learner,
@@ -71,7 +72,7 @@ func health(served facts.Fact, quorumAnswered bool) facts.Health {
 }
 
 // quorumOfVoters reports whether such is true for a quorum of the listed voters.
-func (c *conversion) quorumOfVoters(such func(Member) bool) bool {
+func (c *conversion) quorumOfVoters(such func(etcdclient.Member) bool) bool {
 	voters, matching := 0, 0
 	for _, m := range c.Etcd.Members {
 		if m.Learner {
@@ -88,7 +89,9 @@ func (c *conversion) quorumOfVoters(such func(Member) bool) bool {
 // leader is the member that a quorum of voters takes for the leader.
 func (c *conversion) leader(probes map[facts.MemberID]Probe) facts.MemberID {
 	for _, candidate := range c.Etcd.Members {
-		names := func(m Member) bool { return probes[m.ID].Status != nil && probes[m.ID].Status.Leader == candidate.ID }
+		names := func(m etcdclient.Member) bool {
+			return probes[m.ID].Status != nil && probes[m.ID].Status.Leader == candidate.ID
+		}
 		if c.quorumOfVoters(names) {
 			return candidate.ID
 		}

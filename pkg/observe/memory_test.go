@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 // observer runs passes against a clock that only the test moves.
@@ -69,7 +70,7 @@ func TestStalledForEndsWithProgress(t *testing.T) {
 		if !started {
 			e.Members[0].ClientURLs = nil
 		}
-		e.Probes[0].Status = &Status{AppliedIndex: applied}
+		e.Probes[0].Status = &etcdclient.Status{AppliedIndex: applied}
 		return Pass{Etcd: e}
 	}
 	o := newObserver()
@@ -114,7 +115,7 @@ func TestUnclaimedForCountsWhileNobodyHasTheAddress(t *testing.T) {
 
 func TestWithoutAClockAllThatIsSoHasLasted(t *testing.T) {
 	e := three(facts.False, facts.True, facts.True)
-	e.Members = append(e.Members, Member{ID: 8, Learner: true}, Member{ID: 9, Name: "l", ClientURLs: []string{"x"}, Learner: true})
+	e.Members = append(e.Members, etcdclient.Member{ID: 8, Learner: true}, etcdclient.Member{ID: 9, Name: "l", ClientURLs: []string{"x"}, Learner: true})
 	s := convert(Pass{Etcd: e})
 	for i, want := range []time.Duration{Elapsed, 0, 0} {
 		if s.Members[i].UnhealthyFor != want {

@@ -82,13 +82,10 @@ type Etcd struct {
 	// MemberList is True when Members is a complete linearizable member list.
 	MemberList facts.Fact
 	ClusterID  uint64
-	Members    []Member
+	Members    []etcdclient.Member
 	// Probes holds at most one entry for each member; a member without one was not asked.
 	Probes []Probe
 }
-
-// Member is one entry of etcd's member list.
-type Member = etcdclient.Member
 
 // Probe is what one member reported through its own endpoint.
 type Probe struct {
@@ -103,10 +100,7 @@ type Probe struct {
 	// Defragmenting: the member did not serve, and reports that it defragments.
 	Defragmenting bool
 	// Status is nil when the member did not report it.
-	Status *Status
+	Status *etcdclient.Status
 	// Corrupt and NoSpace say whether the member has that alarm.
 	Corrupt, NoSpace facts.Fact
 }
-
-// Status is what a member said about itself.
-type Status = etcdclient.Status

@@ -21,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 func convert(p Pass) facts.Snapshot {
@@ -93,7 +94,7 @@ func three(served ...facts.Fact) Etcd {
 	for i, s := range served {
 		id := facts.MemberID(i + 1)
 		name := string(rune('a' + i))
-		e.Members = append(e.Members, Member{ID: id, Name: name, PeerURLs: []string{fmt.Sprintf("https://192.0.2.1%d:2380", i)}, ClientURLs: []string{"x"}})
+		e.Members = append(e.Members, etcdclient.Member{ID: id, Name: name, PeerURLs: []string{fmt.Sprintf("https://192.0.2.1%d:2380", i)}, ClientURLs: []string{"x"}})
 		e.Probes = append(e.Probes, Probe{Member: id, Served: s})
 	}
 	return e
@@ -136,7 +137,7 @@ func TestTheLeaderIsWhomAQuorumOfVotersNames(t *testing.T) {
 	named := func(leaders ...facts.MemberID) facts.MemberID {
 		etcd := three(make([]facts.Fact, len(leaders))...)
 		for i, l := range leaders {
-			etcd.Probes[i].Status = &Status{Leader: l}
+			etcd.Probes[i].Status = &etcdclient.Status{Leader: l}
 		}
 		return convert(Pass{Etcd: etcd}).Leader
 	}

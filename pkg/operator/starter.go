@@ -276,8 +276,8 @@ func paced(inner factory.Controller, cc *controllercmd.ControllerContext, watche
 	}).ToController(inner.Name(), cc.EventRecorder)
 }
 
-// requeueOnConflict: that somebody else wrote meanwhile, as two operators do while one takes over from the other, is no error to
-// report. The one who was late has written nothing, and runs again.
+// requeueOnConflict tries again after a conflict, and reports no error. Conflicts are normal while one operator takes over from
+// another.
 func requeueOnConflict(err error) error {
 	if apierrors.IsConflict(err) {
 		return factory.SyntheticRequeueError

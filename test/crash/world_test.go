@@ -180,7 +180,7 @@ func (w *world) observe() pass.Pass {
 	p.Objects.Endpoints = observe.Found(live)
 	p.Etcd = observe.Etcd{MemberList: facts.True, ClusterID: list.ClusterID}
 	for _, m := range list.Members {
-		p.Etcd.Members = append(p.Etcd.Members, observe.Member{ID: m.ID, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.Learner})
+		p.Etcd.Members = append(p.Etcd.Members, etcdclient.Member{ID: m.ID, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.Learner})
 	}
 	w.check(list, live.Data)
 	return p

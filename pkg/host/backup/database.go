@@ -22,7 +22,7 @@ const (
 	minPage       = 512
 	maxPage       = 64 << 10
 	metaLength    = 64
-	// maxNode is how many bytes one node may take: a value of 1.5 MiB, etcd's limit, and what people raised it to.
+	// maxNode bounds the bytes of a node. It is well above etcd's limit of 1.5 MiB for a value, since people raise that.
 	maxNode = 256 << 20
 )
 

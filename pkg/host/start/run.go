@@ -191,7 +191,7 @@ func (c Config) address() string {
 
 func (c Config) remembered(name string) string { return filepath.Join(c.HostFolder, name) }
 
-// URL returns that of a member on a host.
+// URL returns https://address:port.
 func URL(address string, port int) string {
 	return "https://" + net.JoinHostPort(address, strconv.Itoa(port))
 }

@@ -28,7 +28,7 @@ type attendance struct {
 	*Observer
 	// ctx is that of Start; nil before.
 	ctx context.Context
-	// attended has a key for each member that is.
+	// attended has a key for each member that is being attended.
 	attended sync.Map
 
 	mu sync.Mutex

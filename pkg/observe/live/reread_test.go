@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -130,7 +131,7 @@ func TestDurationsAndTheLastSizeThatWasReadableAreThoseOfThePass(t *testing.T) {
 		w.fail("list etcds", 500)
 		w.fail("list controlplanemachinesets", 500)
 		etcd := seen.Etcd
-		etcd.Members = append([]observe.Member{{ID: 77, PeerURLs: []string{"https://192.0.2.77:2380"}}}, etcd.Members...)
+		etcd.Members = append([]etcdclient.Member{{ID: 77, PeerURLs: []string{"https://192.0.2.77:2380"}}}, etcd.Members...)
 		got := w.observer.Reread(t.Context(), etcd, &seen.Snapshot).Snapshot
 		lasted := map[facts.MemberID]facts.Member{}
 		for _, m := range seen.Snapshot.Members {

@@ -42,7 +42,7 @@ func (g *gathering) etcd() observe.Etcd {
 	reading := observe.Etcd{MemberList: facts.True, ClusterID: list.Header.ClusterID}
 	for _, m := range list.Members {
 		id := facts.MemberID(m.ID)
-		reading.Members = append(reading.Members, observe.Member{ID: id, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.IsLearner})
+		reading.Members = append(reading.Members, etcdclient.Member{ID: id, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.IsLearner})
 		reading.Probes = append(reading.Probes, observe.Probe{Member: id})
 	}
 	g.readStatus(&reading)
@@ -67,7 +67,7 @@ func (g *gathering) readStatus(e *observe.Etcd) {
 		s := row.Status
 		for i := range e.Probes {
 			if e.Probes[i].Member == facts.MemberID(s.Header.MemberID) && s.Header.ClusterID == e.ClusterID {
-				e.Probes[i].Status = &observe.Status{
+				e.Probes[i].Status = &etcdclient.Status{
 					Leader: facts.MemberID(s.Leader), Version: s.Version, DatabaseBytes: s.DBSize, DatabaseUsed: s.DBSizeInUse, AppliedIndex: s.RaftAppliedIndex,
 				}
 			}

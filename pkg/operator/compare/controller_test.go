@@ -102,7 +102,7 @@ func (s *scene) pass() reason.Reason {
 	etcd := observe.Etcd{}
 	for i, m := range list.Members {
 		seen.Members[i].ID = m.ID
-		etcd.Members = append(etcd.Members, observe.Member{ID: m.ID, Name: m.Name, ClientURLs: m.ClientURLs})
+		etcd.Members = append(etcd.Members, etcdclient.Member{ID: m.ID, Name: m.Name, ClientURLs: m.ClientURLs})
 		seen.NodeStatuses[i].Current, seen.Nodes[i].Etcd.Revision = s.runs[i], s.runs[i]
 		if i == s.away {
 			seen.Members[i].Health = facts.Unhealthy

@@ -18,7 +18,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
-	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -131,7 +130,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass) error {
 
 // anyIsBeingRead reports whether a backup or a comparison keeps a disk busy. While one voter is away, each write waits for the others.
 func (c *controller) anyIsBeingRead(ctx context.Context, p *pass.Pass) bool {
-	return slices.ContainsFunc(p.Etcd.Members, func(m observe.Member) bool { return c.etcd.Activity(ctx, m.ClientURLs...).Reading })
+	return slices.ContainsFunc(p.Etcd.Members, func(m etcdclient.Member) bool { return c.etcd.Activity(ctx, m.ClientURLs...).Reading })
 }
 
 func (c *controller) waitForBackup(member string) {

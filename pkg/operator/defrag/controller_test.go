@@ -126,7 +126,7 @@ func (s *scene) pass() {
 	seen.Budget.MinAvailable, seen.Budget.DisruptionsAllowed = 4, 0
 	var etcd observe.Etcd
 	for i, m := range probes {
-		etcd.Members = append(etcd.Members, observe.Member{ID: m.ID, ClientURLs: m.ClientURLs})
+		etcd.Members = append(etcd.Members, etcdclient.Member{ID: m.ID, ClientURLs: m.ClientURLs})
 		of := &seen.Members[i]
 		of.ID, of.PeerURLs, of.DatabaseBytes = m.ID, m.PeerURLs, m.Status.DatabaseBytes
 		of.Name, seen.Nodes[i].Name, seen.Guards[i].Node, seen.NodeStatuses[i].Node = m.Name, facts.NodeName(m.Name), facts.NodeName(m.Name), facts.NodeName(m.Name)

@@ -14,7 +14,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
-	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -104,7 +103,7 @@ func (c *controller) ensure(ctx context.Context, p *pass.Pass) (wrote bool, err 
 
 // forgetBootstrap removes the address of the bootstrap member once that is gone. API servers would go on asking there.
 func (c *controller) forgetBootstrap(ctx context.Context, p *pass.Pass) (wrote bool, err error) {
-	isBootstrap := func(m observe.Member) bool { return m.Name == facts.BootstrapMember }
+	isBootstrap := func(m etcdclient.Member) bool { return m.Name == facts.BootstrapMember }
 	if p.Objects.Endpoints.Value.Annotations[bootstrapAddress] == "" || slices.ContainsFunc(p.Etcd.Members, isBootstrap) {
 		return false, nil
 	}

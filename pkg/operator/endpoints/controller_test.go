@@ -163,7 +163,7 @@ func (h *harness) observe() pass.Pass {
 	p.Snapshot.MemberList, p.Endpoints = facts.True, h.etcd.Endpoints()
 	p.Etcd.MemberList = facts.True
 	for _, m := range h.list().Members {
-		p.Etcd.Members = append(p.Etcd.Members, observe.Member{ID: m.ID, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.Learner})
+		p.Etcd.Members = append(p.Etcd.Members, etcdclient.Member{ID: m.ID, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.Learner})
 	}
 	if live := h.live(); live != nil {
 		p.Objects.Endpoints = observe.Found(live)
@@ -289,7 +289,7 @@ func TestTheAddressOfTheBootstrapMemberIsRemovedAfterIt(t *testing.T) {
 			t.Fatal(err)
 		}
 		p := h.observe()
-		p.Etcd.Members = append(p.Etcd.Members, observe.Member{ID: 0xb00, Name: facts.BootstrapMember, PeerURLs: []string{"https://192.0.2.99:2380"}})
+		p.Etcd.Members = append(p.Etcd.Members, etcdclient.Member{ID: 0xb00, Name: facts.BootstrapMember, PeerURLs: []string{"https://192.0.2.99:2380"}})
 		h.sync(p)
 		h.want(h.voters(), 0, no, updated)
 		h.sync(h.observe())

@@ -41,7 +41,7 @@ type controller struct {
 	strips   *Strips
 }
 
-// New returns the controller. strips are what the loop adds to each pass.
+// New returns the controller. The loop must call strips.AddFacts.
 func New(o *pass.Operator, machines machineclient.MachinesGetter, strips *Strips) pass.Controller {
 	c := &controller{o, machines.Machines(machineNamespace), strips}
 	return pass.Controller{Name: Name, Act: c.act}

@@ -16,6 +16,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/install"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -69,7 +70,7 @@ func cached(t *testing.T) *controller {
 func members() *pass.Pass {
 	p := &pass.Pass{Decisions: decide.About(factstest.New())}
 	p.Snapshot.ClusterID = 0xc1
-	p.Etcd = observe.Etcd{Members: []observe.Member{{ClientURLs: []string{"https://192.0.2.2:2379"}}, {ClientURLs: []string{"https://192.0.2.1:2379"}}, {ClientURLs: []string{"https://192.0.2.9:2379"}, Learner: true}}}
+	p.Etcd = observe.Etcd{Members: []etcdclient.Member{{ClientURLs: []string{"https://192.0.2.2:2379"}}, {ClientURLs: []string{"https://192.0.2.1:2379"}}, {ClientURLs: []string{"https://192.0.2.9:2379"}, Learner: true}}}
 	return p
 }
 

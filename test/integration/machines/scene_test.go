@@ -66,7 +66,7 @@ type scene struct {
 	operator v1helpers.OperatorClient
 	events   events.InMemoryRecorder
 
-	members []observe.Member
+	members []etcdclient.Member
 	// silent are members that do not answer.
 	silent map[world.Host]bool
 	// unready are hosts whose guards do not become Ready.
@@ -262,7 +262,7 @@ func (s *scene) preDrain(h world.Host) string {
 
 func (s *scene) member(h world.Host, learner bool) {
 	s.leave(h)
-	s.members = append(s.members, observe.Member{
+	s.members = append(s.members, etcdclient.Member{
 		ID: h.ID(), Name: string(h.Node()), Learner: learner,
 		PeerURLs: []string{fmt.Sprintf("https://%s:2380", h.Address())}, ClientURLs: []string{fmt.Sprintf("https://%s:2379", h.Address())},
 	})
@@ -270,7 +270,7 @@ func (s *scene) member(h world.Host, learner bool) {
 
 // leave takes a member from the list.
 func (s *scene) leave(h world.Host) {
-	s.members = slices.DeleteFunc(s.members, func(m observe.Member) bool { return m.ID == h.ID() })
+	s.members = slices.DeleteFunc(s.members, func(m etcdclient.Member) bool { return m.ID == h.ID() })
 }
 
 // MemberList is the etcd of the scene.
@@ -289,7 +289,7 @@ func (s *scene) observe() *pass.Pass {
 	for _, m := range s.members {
 		probe := observe.Probe{
 			Member: m.ID, Served: facts.True, CannotServe: facts.False, Corrupt: facts.False, NoSpace: facts.False,
-			Status: &observe.Status{Leader: s.members[0].ID, AppliedIndex: 1},
+			Status: &etcdclient.Status{Leader: s.members[0].ID, AppliedIndex: 1},
 		}
 		for h := range s.silent {
 			if h.ID() == m.ID {
