@@ -72,6 +72,11 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 				continue
 			}
 		}
+		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Name == filesName(wanted) && pod.DeletionTimestamp != nil }) {
+			// Deleting it again would only write another event.
+			r.Next = c.Clock.Now().Add(judgeAgain)
+			return
+		}
 		err = c.replace(ctx, wanted)
 		r.Fail(err)
 		r.Again = err == nil

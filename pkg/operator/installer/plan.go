@@ -176,7 +176,7 @@ func (w *planner) install(s *operatorv1.NodeStatus) {
 	case hasSucceeded(pod) && !isFormer(w.pod("etcd-"+s.NodeName), pod):
 		if late := finishedAt(pod).Add(startLimit); w.now.Before(late) {
 			w.passAt(late)
-		} else {
+		} else if pod.DeletionTimestamp == nil {
 			w.Delete = append(w.Delete, name)
 		}
 	}

@@ -66,6 +66,11 @@ func later(pod corev1.Pod) corev1.Pod {
 	return pod
 }
 
+func deleting(pod corev1.Pod) corev1.Pod {
+	pod.DeletionTimestamp = &metav1.Time{Time: now}
+	return pod
+}
+
 func answer(node string, a rollout.Answer) rollout.NodePermission {
 	return rollout.NodePermission{Node: "a", Answer: a, Finding: reason.Finding{Reason: reason.OthersKeepQuorum, Subject: node}}
 }
@@ -157,6 +162,10 @@ func TestPlan(t *testing.T) {
 		"P8 a manifest that is lost is installed again, after the pod of the first time has gone": {
 			status: status("a", 2, 2), pods: []corev1.Pod{installs("installer-2-a", "a", corev1.PodSucceeded, time.Hour)},
 			answer: rollout.MayGoOn, want: status("a", 2, 2), remove: []string{"installer-2-a"},
+		},
+		"a pod that hangs in deletion is not deleted again": {
+			status: status("a", 2, 2), pods: []corev1.Pod{deleting(installs("installer-2-a", "a", corev1.PodSucceeded, time.Hour))},
+			answer: rollout.MayGoOn, want: status("a", 2, 2),
 		},
 		"the kubelet has two minutes to start what was installed": {
 			status: status("a", 1, 2), pods: []corev1.Pod{installs("installer-2-a", "a", corev1.PodSucceeded, 119*time.Second)},

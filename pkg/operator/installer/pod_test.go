@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
+	"github.com/openshift/library-go/pkg/operator/events"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes/fake"
@@ -182,6 +183,36 @@ func TestAHostKeepsTheFormerOperatorsFilesUntilItsPodIsReplaced(t *testing.T) {
 		if err != nil || len(r.Errors) > 0 || len(pods.Items) != want {
 			t.Errorf("revision %d: %d pods, want %d (%v, %v)", revision, len(pods.Items), want, err, r.Errors)
 		}
+	}
+}
+
+func TestAPodForFilesThatHangsInDeletionIsNotDeletedAgain(t *testing.T) {
+	for name, test := range map[string]struct {
+		deleted *metav1.Time
+		events  int
+	}{
+		"an old pod is deleted, with an event": {nil, 1},
+		"one that is deleting is waited for":   {new(metav1.Now()), 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			old := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: appFiles + "-a", Labels: map[string]string{appLabel: appFiles}, DeletionTimestamp: test.deleted}}
+			old.Spec.NodeName = "a"
+			pods := cache.NewIndexer(cache.MetaNamespaceKeyFunc, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})
+			if err := pods.Add(old); err != nil {
+				t.Fatal(err)
+			}
+			c, recorder := cached(t), events.NewInMemoryRecorder("test", clock.RealClock{})
+			c.Operator = &pass.Operator{Source: &passtest.Source{}, Client: passtest.NewEtcdResource(operatorv1.Managed), Clock: clock.RealClock{}, Recorder: recorder}
+			c.Pods, c.AllPods = fake.NewClientset(old).CoreV1(), corelisters.NewPodLister(pods)
+			p := members()
+			p.Snapshot.Nodes = p.Snapshot.Nodes[:1]
+			p.Snapshot.Nodes[0].Name, p.Snapshot.Nodes[0].Etcd.Revision = "a", 2
+			var r pass.Result
+			c.refresh(t.Context(), p, &r)
+			if len(recorder.Events()) != test.events || len(r.Errors) > 0 || !r.Again && r.Next.IsZero() {
+				t.Errorf("events %v, want %d and another pass; got %+v", recorder.Events(), test.events, r)
+			}
+		})
 	}
 }
 
