@@ -5,7 +5,8 @@ GO ?= go
 
 # Kubernetes' modules are most of the first build. The image is built with LIBRARY_FLAGS empty.
 LIBRARY_FLAGS ?= '-gcflags=k8s.io/...=-l -dwarf=false'
-export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath $(LIBRARY_FLAGS)
+override GOFLAGS := $(or $(GOFLAGS),$(shell $(GO) env GOFLAGS 2>/dev/null)) -trimpath $(LIBRARY_FLAGS)
+export GOFLAGS
 
 # Most runs of the compiler end before they have used 300 MiB, so they need not collect garbage.
 GO_BUILD := GOGC=off GOMEMLIMIT=2GiB $(GO) build
