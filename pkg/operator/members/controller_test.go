@@ -257,7 +257,7 @@ func TestAMemberWhoseHealthIsUnknownForTooLongIsDegraded(t *testing.T) {
 	h.want(degraded, no, expected, "")
 	h.clock.SetTime(h.clock.Now().Add(time.Second))
 	h.mustSee(factstest.Member(c, silent))
-	h.want(degraded, yes, unhealthy, "node-c does not count as healthy, and is not known to be dead: its probe was inconclusive, or it has alarm CORRUPT, or its alarms are not known (to unblock: bring back its endpoint or etcd's quorum, or see to its alarm; a member is never removed on an unknown)")
+	h.want(degraded, yes, unhealthy, "node-c does not count as healthy, and is not known to be dead: its probe was inconclusive, or its alarms are not known (to unblock: bring back its endpoint or etcd's quorum; a member is never removed on an unknown)")
 	h.want("EtcdMembersControllerDegraded", no, expected, "")
 }
 
