@@ -41,10 +41,9 @@ test: ## Run the tests that start nothing
 # other. SEED plays the same choices again.
 SEED ?= 1
 FULL_SEEDS ?= 1 2 3
-# SHORT fits into 9 minutes on 2 cores, FURTHER into 12; REPEATED is played with every one of
-# FULL_SEEDS, the others with SEED.
-SHORT := replace-one dead-host operator-killed escape-hatch two-addresses hook-of-an-older-operator
-FURTHER := restore rotate-signer replace-three-at-once learner-host-dies two-drains-no-deadlock two-voters-left-no-drain
+# SHORT takes 13 minutes on 2 cores; with more, .ci/run would exceed its hour on a new machine.
+# REPEATED is played with every one of FULL_SEEDS, the others with SEED.
+SHORT := replace-one dead-host operator-killed restore rotate-signer
 REPEATED := replace-one replace-created-first replace-three-at-once dead-host learner-host-dies operator-killed
 
 .PHONY: operator
@@ -56,12 +55,8 @@ demo: operator build ## Install a cluster and replace a machine under load, watc
 	../bin/etcdlab run replace-one
 
 .PHONY: test-lab
-test-lab: operator build lint test ## Check the sources, run the tests that start nothing, and play the short scenarios with the operator (9 minutes once built)
+test-lab: operator build lint test ## Check the sources, run the tests that start nothing, and play the short scenarios with the operator (13 minutes once built)
 	../bin/etcdlab run --seed $(SEED) $(SHORT)
-
-.PHONY: test-lab-further
-test-lab-further: operator build ## Play further situations that the operator must carry through (12 minutes once built)
-	../bin/etcdlab run --seed $(SEED) $(FURTHER)
 
 .PHONY: test-live
 test-live: ## Run the tests that bring up labs without the operator
