@@ -70,7 +70,9 @@ type Situation struct {
 
 // Decision is a step and its reason, one line for the log and the pod's termination message.
 type Decision struct {
-	Step   Step
+	Step Step
+	// Code is the reason for programs: the operator turns it into a condition with a remedy.
+	Code   facts.HostCode
 	Reason string
 }
 
@@ -90,19 +92,19 @@ const noQuorum = "; if quorum is lost for good, quorum-restore.sh names the host
 func Decide(s Situation) Decision {
 	switch {
 	case s.MountMissing:
-		return Decision{Stop, "the data directory was a mount of its own when etcd ran here last, and is none now: mount its disk; if the data were moved for good, delete " + startedFile + " on the host"}
+		return Decision{Stop, facts.HostDataNotMounted, "the data directory was a mount of its own when etcd ran here last, and is none now: mount its disk; if the data were moved for good, delete " + startedFile + " on the host"}
 	case s.Disabled && (s.List == nil || s.List.ClusterID == s.Data.Cluster):
-		return Decision{Wait, "etcd is disabled on this host, and waits for a restored cluster; to start it on its old data, delete " + DisabledFile + " in /etc/kubernetes/static-pod-resources/etcd-host"}
+		return Decision{Wait, facts.HostDisabled, "etcd is disabled on this host, and waits for a restored cluster; to start it on its old data, delete " + DisabledFile + " in /etc/kubernetes/static-pod-resources/etcd-host"}
 	case s.List == nil && s.Data.Condition == Readable && s.Later != "":
-		return Decision{Wait, fmt.Sprintf("%s has later data, of another cluster than %x; etcd waits for a member of that cluster; if that one has lost quorum for good, run quorum-restore.sh on %[1]s", s.Later, s.Data.Cluster)}
+		return Decision{Wait, facts.HostWaitsForLaterCluster, fmt.Sprintf("%s has later data, of another cluster than %x; etcd waits for a member of that cluster; if that one has lost quorum for good, run quorum-restore.sh on %[1]s", s.Later, s.Data.Cluster)}
 	case s.List == nil && s.Data.Condition == Readable && s.Silent != "":
-		return Decision{Wait, fmt.Sprintf("etcd was away for more than %s, and a backup may have been restored on %s; if no host reports that within %[1]s, etcd starts on its data", doubt, s.Silent)}
+		return Decision{Wait, facts.HostWaitsForSilentHosts, fmt.Sprintf("etcd was away for more than %s, and a backup may have been restored on %s; if no host reports that within %[1]s, etcd starts on its data", doubt, s.Silent)}
 	case s.List == nil && s.Data.Condition == Readable:
-		return Decision{StartOnData, "no endpoint gives a member list; etcd starts on its data"}
+		return Decision{StartOnData, facts.HostStarting, "no endpoint gives a member list; etcd starts on its data"}
 	case s.List == nil && s.Data.Condition == Damaged:
-		return Decision{Wait, "the data cannot be read, and no endpoint gives a member list that shows whose they were" + noQuorum}
+		return Decision{Wait, facts.HostWaitsForQuorum, "the data cannot be read, and no endpoint gives a member list that shows whose they were" + noQuorum}
 	case s.List == nil:
-		return Decision{Wait, "there are no data, and no endpoint gives a member list to join" + noQuorum}
+		return Decision{Wait, facts.HostWaitsForQuorum, "there are no data, and no endpoint gives a member list to join" + noQuorum}
 	case s.Data.Condition == Readable:
 		return s.withData()
 	}
@@ -112,15 +114,15 @@ func Decide(s Situation) Decision {
 func (s Situation) withData() Decision {
 	switch {
 	case s.Data.Cluster == s.List.ClusterID && s.List.Find(s.Data.Member) != nil:
-		return Decision{StartOnData, fmt.Sprintf("member %s is listed; etcd starts on its data", s.Data.Member)}
+		return Decision{StartOnData, facts.HostStarting, fmt.Sprintf("member %s is listed; etcd starts on its data", s.Data.Member)}
 	case s.Data.Cluster == s.List.ClusterID:
-		return Decision{SetAside, fmt.Sprintf("member %s was removed from the cluster; its data are set aside", s.Data.Member)}
+		return Decision{SetAside, facts.HostStarting, fmt.Sprintf("member %s was removed from the cluster; its data are set aside", s.Data.Member)}
 	case s.Replaced:
-		return Decision{SetAside, fmt.Sprintf("cluster %x has taken the place of cluster %x; the data of the old one are set aside", s.List.ClusterID, s.Data.Cluster)}
+		return Decision{SetAside, facts.HostStarting, fmt.Sprintf("cluster %x has taken the place of cluster %x; the data of the old one are set aside", s.List.ClusterID, s.Data.Cluster)}
 	case s.Cluster == s.List.ClusterID:
-		return Decision{SetAside, fmt.Sprintf("the data are of cluster %x, and this host belongs to cluster %x; they are set aside", s.Data.Cluster, s.List.ClusterID)}
+		return Decision{SetAside, facts.HostStarting, fmt.Sprintf("the data are of cluster %x, and this host belongs to cluster %x; they are set aside", s.Data.Cluster, s.List.ClusterID)}
 	default:
-		return Decision{Stop, fmt.Sprintf("the data are of cluster %x, and cluster %x answers: it is not known which one this host belongs to", s.Data.Cluster, s.List.ClusterID)}
+		return Decision{Stop, facts.HostDataOfAnotherCluster, fmt.Sprintf("the data are of cluster %x, and cluster %x answers: it is not known which one this host belongs to", s.Data.Cluster, s.List.ClusterID)}
 	}
 }
 
@@ -129,12 +131,16 @@ func (s Situation) withoutData() Decision {
 	i := slices.IndexFunc(s.List.Members, func(m etcdclient.Member) bool { return m.ID == s.Data.Member || slices.Contains(m.PeerURLs, s.PeerURL) })
 	switch {
 	case i >= 0 && s.List.Members[i].Started():
-		return Decision{Report, facts.SayLostData(s.List.Members[i].ID, s.Data.Condition == Damaged) + "; the operator removes it, so that it can join again"}
+		code := facts.HostDataLost
+		if s.Data.Condition == Damaged {
+			code = facts.HostDataDamaged
+		}
+		return Decision{Report, code, facts.SayLostData(s.List.Members[i].ID, s.Data.Condition == Damaged) + "; the operator removes it, so that it can join again"}
 	case s.Data.Condition == Damaged:
-		return Decision{SetAside, "the data cannot be read, and no member that has started is listed for this host; they are set aside"}
+		return Decision{SetAside, facts.HostStarting, "the data cannot be read, and no member that has started is listed for this host; they are set aside"}
 	case i >= 0:
-		return Decision{Join, fmt.Sprintf("etcd joins as member %s", s.List.Members[i].ID)}
+		return Decision{Join, facts.HostStarting, fmt.Sprintf("etcd joins as member %s", s.List.Members[i].ID)}
 	default:
-		return Decision{Wait, "the operator has not added a member for " + s.PeerURL + " yet"}
+		return Decision{Wait, facts.HostWaitsToBeAdded, "the operator has not added a member for " + s.PeerURL + " yet"}
 	}
 }

@@ -91,6 +91,9 @@ func check(t *testing.T, w world, s Situation, used []int) {
 	if d.Step != table[i].want {
 		t.Errorf("%s: %+v: got %s (%s), want %s", table[i].situation, w, d.Step, d.Reason, table[i].want)
 	}
+	if goesOn := d.Step == StartOnData || d.Step == Join || d.Step == SetAside; d.Code == "" || goesOn != (d.Code == facts.HostStarting) {
+		t.Errorf("%+v: step %s has code %q", w, d.Step, d.Code)
+	}
 	if d.Reason == "" || strings.Contains(d.Reason, "\n") {
 		t.Errorf("%+v: the reason is %q, and must be one line", w, d.Reason)
 	}
