@@ -1,5 +1,5 @@
 // Package backup makes, reads and keeps backups of etcd on its host (rule R16, invariant I14). It needs no API server, no
-// registry and no quorum. docs/backups.md describes the format.
+// registry and no quorum. docs/file-formats.md describes the format.
 //
 //	format.go     the files of a backup; Find and Check are for whoever restores one
 //	snapshot.go   reads a snapshot to the end: its hash, its revision, its keys
