@@ -96,43 +96,8 @@ check_alerts() {
 	promtool check rules --lint=none "$scratch/alerts/dashboard.yaml"
 }
 
-# Links to files, in documents that people read; what is fenced off as code is
-# an example, and what has a scheme is not ours.
-check_links() {
-	local file target path status=0
-	# shellcheck disable=SC2016 # the backticks are Markdown's
-	while IFS=$'\t' read -r file target; do
-		path=${target%%#*}
-		case $path in
-		'' | *://* | mailto:*) continue ;;
-		/*) path=.$path ;;
-		*) path=$(dirname "$file")/$path ;;
-		esac
-		[[ -e $path ]] || {
-			echo "$file: no such file: $target"
-			status=1
-		}
-	done < <(our_files '*.md' | xargs -0 -r awk '
-		FNR == 1 { fenced = 0 }
-		/^[ \t]*(```|~~~)/ { fenced = !fenced; next }
-		fenced { next }
-		{
-			line = $0
-			while (match(line, /\]\([^()]*\)/)) {
-				target = substr(line, RSTART + 2, RLENGTH - 3)
-				line = substr(line, RSTART + RLENGTH)
-				sub(/^[ \t]*<?/, "", target)
-				sub(/>?([ \t]+"[^"]*")?[ \t]*$/, "", target)
-				print FILENAME "\t" target
-			}
-			if (match($0, /^[ \t]*\[[^]^][^]]*\]:[ \t]+/)) {
-				target = substr($0, RLENGTH + 1)
-				sub(/[ \t].*$/, "", target)
-				print FILENAME "\t" target
-			}
-		}')
-	return $status
-}
+# Links and anchors in the documentation resolve.
+check_links() { "$GO" test -count=1 ./test/docs; }
 
 check_size() {
 	local file size status=0
