@@ -37,6 +37,8 @@ func installCommand() *cobra.Command {
 	flags.IntVar(&c.Revision, "revision", 0, "revision of the pod; 0 brings only what all revisions share")
 	flags.StringVar(&c.Node, "node", "", "name of the Node")
 	flags.StringSliceVar(&c.Addresses, "address", nil, "its IP addresses; if given, its certificates must be for one of them")
+	flags.StringSliceVar(&c.KeepCertificates, "keep-certificate", nil,
+		"kind of certificate, such as etcd-peer, whose Secret is missing; the host keeps its own")
 	require(command, "node")
 	return command
 }

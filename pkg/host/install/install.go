@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -41,6 +42,8 @@ type Config struct {
 	// not checked.
 	Node      string
 	Addresses []string
+	// KeepCertificates are kinds of Leaves that Input lacks. The host keeps its own, which must pass the same checks.
+	KeepCertificates []string
 	// Input has what is mounted: revision/CONFIGMAP, host/configmaps/etcd-all-bundles, host/secrets/KIND, host/cluster.
 	Input string
 	// Resources is the folder with what static pods need, and Manifests the one that the kubelet watches.
@@ -91,11 +94,20 @@ func Run(ctx context.Context, c Config) error {
 			return fmt.Errorf("replace %s: %w", path, err)
 		}
 	}
-	if err := errors.Join(c.installProgram(ctx), files.WriteJSON(ctx, c.clusterFile(), cluster)); err != nil || c.Revision == 0 {
+	if err := c.installProgram(ctx); err != nil {
 		return err
 	}
-	// Everything that it names is on the disk.
-	if err := files.ReplaceThrough(ctx, filepath.Join(c.Resources, hostFolder), c.manifest(), revisioned[0].files["pod.yaml"]); err != nil {
+	if cluster != nil {
+		if err := files.WriteJSON(ctx, c.clusterFile(), cluster); err != nil {
+			return err
+		}
+	}
+	if c.Revision == 0 {
+		return nil
+	}
+	// Everything that it names is on the disk. It is staged where no container of etcd's pod can write.
+	staging := filepath.Join(c.Resources, podPrefix+strconv.Itoa(c.Revision))
+	if err := files.ReplaceThrough(ctx, staging, c.manifest(), revisioned[0].files["pod.yaml"]); err != nil {
 		return fmt.Errorf("replace the manifest: %w", err)
 	}
 	return c.removeOthersKeys()
@@ -169,7 +181,7 @@ func (c Config) readLeaves(present int) (map[string][]byte, error) {
 	}
 	own := map[string][]byte{}
 	for _, leaf := range Leaves {
-		pair, err := readFolder(filepath.Join(c.Input, "host", "secrets", leaf.Kind))
+		pair, err := c.readPair(leaf.Kind)
 		if err != nil {
 			return nil, err
 		}
@@ -185,6 +197,22 @@ func (c Config) readLeaves(present int) (map[string][]byte, error) {
 		own[leaf.Kind+"-"+c.Node+".crt"], own[leaf.Kind+"-"+c.Node+".key"] = pair["tls.crt"], pair["tls.key"]
 	}
 	return own, nil
+}
+
+// readPair returns a certificate and its key, named as in a Secret.
+func (c Config) readPair(kind string) (map[string][]byte, error) {
+	if !slices.Contains(c.KeepCertificates, kind) {
+		return readFolder(filepath.Join(c.Input, "host", "secrets", kind))
+	}
+	name := kind + "-" + c.Node
+	path := filepath.Join(c.Resources, certsFolder, leavesFolder, name)
+	certificate, noCertificate := os.ReadFile(path + ".crt")
+	key, noKey := os.ReadFile(path + ".key")
+	if err := errors.Join(noCertificate, noKey); err != nil {
+		return nil, fmt.Errorf("the Secret %s is missing, and this host has no copy; "+
+			"see the EtcdCertSignerControllerDegraded condition: %w", name, err)
+	}
+	return map[string][]byte{"tls.crt": certificate, "tls.key": key}, nil
 }
 
 // installProgram brings this program to the host, also under the name of the program that it wraps.
@@ -208,20 +236,25 @@ func (c Config) clusterFile() string {
 }
 
 // cluster returns the list of members that the host gets. The host may know more of it than the operator that has just started.
-func (c Config) cluster() (given start.Cluster, err error) {
+// It is nil if the operator sent none, because it cannot reach etcd: the host keeps its own.
+func (c Config) cluster() (*start.Cluster, error) {
 	path := filepath.Join(c.Input, "host", "cluster", start.ClusterFile)
+	if !files.Exists(path) {
+		return nil, nil
+	}
+	var given start.Cluster
 	if err := files.ReadJSON(path, &given); err != nil {
-		return given, err
+		return nil, err
 	}
 	if len(given.Endpoints) == 0 {
-		return given, fmt.Errorf("%s names no endpoint of etcd", path)
+		return nil, fmt.Errorf("%s names no endpoint of etcd", path)
 	}
 	// One that is damaged is replaced.
 	var known start.Cluster
 	if err := files.ReadJSON(c.clusterFile(), &known); err == nil {
 		given.ID, given.Former = cmp.Or(given.ID, known.ID), known.Former
 	}
-	return given, nil
+	return &given, nil
 }
 
 // readFolder reads a volume. Names with a dot belong to the kubelet, which replaces volumes through them.

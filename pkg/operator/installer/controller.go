@@ -51,6 +51,8 @@ type Config struct {
 type controller struct {
 	*pass.Operator
 	Config
+	// listUnknownSince is when the passes began to lack etcd's member list; zero while they have it.
+	listUnknownSince time.Time
 }
 
 // New returns the controller.
@@ -75,32 +77,43 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	}
 	r.Progress = append(r.Findings, c.lines(p, &first)...)
 	r.Next = first.next
-	if isDone(&p.Objects.Etcd.Value.Status.StaticPodOperatorStatus, &first) {
-		c.refresh(ctx, p, &r)
-		return r
+	if !isDone(&p.Objects.Etcd.Value.Status.StaticPodOperatorStatus, &first) {
+		err := c.confirmAndCarryOut(ctx, p, &first, now)
+		if err == nil {
+			r.Again = true
+			return r
+		}
+		// An install that cannot go on may be waiting for the very files that refresh brings.
+		r.Fail(err)
 	}
+	c.refresh(ctx, p, &r)
+	return r
+}
+
+// confirmAndCarryOut carries out a plan if live facts give the same one.
+func (c *controller) confirmAndCarryOut(ctx context.Context, p *pass.Pass, first *plan, now time.Time) error {
 	if c.Clock.Since(p.Snapshot.ObservedAt) > fresh {
-		r.Fail(pass.Outdated("the health of the members was read more than " + fresh.String() + " ago"))
-		return r
+		return pass.Outdated("the health of the members was read more than " + fresh.String() + " ago")
 	}
 	again, err := c.Confirm(ctx, p)
 	if err != nil {
-		r.Fail(err)
-		return r
+		return err
 	}
 	if !again.Objects.Etcd.Exists.Holds() || !again.Objects.Pods.Complete.Holds() {
-		r.Fail(again.WhyNotConfirmed())
-		return r
+		return again.WhyNotConfirmed()
 	}
 	second := planFrom(again, now)
-	if !reflect.DeepEqual(first, second) {
-		r.Fail(pass.Outdated("nodes or installer pods have changed meanwhile"))
-		return r
+	if !reflect.DeepEqual(*first, second) {
+		return pass.Outdated("nodes or installer pods have changed meanwhile")
 	}
-	err = c.carryOut(ctx, again, &second)
-	r.Fail(err)
-	r.Again = err == nil
-	return r
+	return c.carryOut(ctx, again, &second)
+}
+
+// passBy asks for a pass no later than t.
+func passBy(r *pass.Result, t time.Time) {
+	if r.Next.IsZero() || t.Before(r.Next) {
+		r.Next = t
+	}
 }
 
 // isDone reports whether the status says already what a plan wants, and no pod is to be made or deleted.

@@ -6,6 +6,7 @@
 //	conditions.go  what others read of it
 //	pod.go         the installer pods
 //	files.go       replaces old files that have no revision
+//	evidence.go    whether a completed pod says what its host has now
 //
 // library-go's installer controller has no question before it restarts a node. This one writes the same statuses,
 // conditions and events, and its pods have the same names, so that library-go's other controllers find what they look for.

@@ -28,8 +28,9 @@ const (
 
 // refresh brings what has no revision to a host whose copy is old (rule R13.10): leaf certificates, CAs for the next start,
 // the program that starts etcd; and the list of members to a host whose etcd waits for one. The newest pod that did so records
-// what the host has. One host comes after the other, and etcd goes on running meanwhile.
+// what the host has, if it is evidence. One host comes after the other, and etcd goes on running meanwhile.
 func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) {
+	c.noteMemberList(p, r)
 	pods, err := c.AllPods.Pods(namespace).List(labels.Everything())
 	if err != nil {
 		r.Fail(fmt.Errorf("list pods: %w", err))
@@ -48,7 +49,7 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 	}
 	for i := range p.Snapshot.Nodes {
 		node := &p.Snapshot.Nodes[i]
-		if !node.ControlPlane || !node.Ready.Holds() || node.Deleting || !node.Etcd.Present.Holds() || !hasCertificates(c.Secrets, node.Name) {
+		if !node.ControlPlane || !node.Ready.Holds() || node.Deleting || !node.Etcd.Present.Holds() {
 			continue
 		}
 		if c.isOfFormerOperator(node.Etcd.Revision) {
@@ -60,7 +61,7 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 			r.Fail(err)
 			continue
 		}
-		if last := newest(pods, string(node.Name)); last != nil && !isOld(p, last, wanted) {
+		if last := newest(pods, string(node.Name)); last != nil && c.isEvidence(p, last) && !isOld(p, last, wanted) {
 			continue
 		}
 		if i := slices.IndexFunc(pods, func(pod *corev1.Pod) bool {
@@ -68,13 +69,13 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 		}); i >= 0 {
 			r.Fail(fmt.Errorf("bring files to node %s: %s", node.Name, strings.Join(observe.LastWords(pods[i]), "; ")))
 			if later := finishedAt(pods[i]).Add(retryFiles); c.Clock.Now().Before(later) {
-				r.Next = later
+				passBy(r, later)
 				continue
 			}
 		}
 		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Name == filesName(wanted) && pod.DeletionTimestamp != nil }) {
 			// Deleting it again would only write another event.
-			r.Next = c.Clock.Now().Add(judgeAgain)
+			passBy(r, c.Clock.Now().Add(judgeAgain))
 			return
 		}
 		err = c.replace(ctx, wanted)
@@ -91,7 +92,8 @@ func isOld(p *pass.Pass, last, wanted *corev1.Pod) bool {
 	if last.Annotations[filesAnnotation] != wanted.Annotations[filesAnnotation] {
 		return true
 	}
-	return last.Annotations[clusterAnnotation] != wanted.Annotations[clusterAnnotation] &&
+	list := wanted.Annotations[clusterAnnotation]
+	return list != "" && last.Annotations[clusterAnnotation] != list &&
 		!slices.ContainsFunc(facts.NewView(&p.Snapshot).SortedMembers, func(m *facts.HostedMember) bool {
 			return string(m.NodeName) == wanted.Spec.NodeName && m.Started
 		})

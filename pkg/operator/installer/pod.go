@@ -25,11 +25,14 @@ const (
 	// clusterAnnotation holds cluster.json of the host, filesAnnotation a digest of all other files that have no revision.
 	clusterAnnotation = "etcd.openshift.io/cluster"
 	filesAnnotation   = "etcd.openshift.io/host-files"
+	// nodeAnnotation holds the UID of the Node that the pod was made for.
+	nodeAnnotation = "etcd.openshift.io/node-uid"
 
 	podConfigMap, bundles = "etcd-pod", "etcd-all-bundles"
 	podKey                = "pod.yaml"
 	// memberProgram runs in each etcd pod of this operator. The former one's pod names a file etcd-member.yaml.
 	memberProgram = "/etcd-host/bin/etcd-member"
+	hostResources = "/etc/kubernetes/static-pod-resources"
 	secretMode    = int32(0o400)
 )
 
@@ -56,11 +59,24 @@ func (c *controller) installer(p *pass.Pass, w installerPod) (*corev1.Pod, error
 	pod.Spec.Volumes = append(pod.Spec.Volumes,
 		projected("revision",
 			configMap(podConfigMap+"-"+revision, podConfigMap, podKey),
-			configMap(bundles+"-"+revision, bundles, bundleKeys...)),
-		projected("leaves", leafFiles(w.Node)...))
+			configMap(bundles+"-"+revision, bundles, bundleKeys...)))
 	runs, trial := rollout.VotersRun(facts.NewView(&p.Snapshot)), &pod.Spec.InitContainers[1]
+	if len(missingLeaves(c.Secrets, w.Node)) == 0 {
+		pod.Spec.Volumes = append(pod.Spec.Volumes, projected("leaves", leafFiles(w.Node)...))
+	} else {
+		tryWithHostCertificates(pod)
+	}
 	trial.Command = slices.Insert(trial.Command, len(trial.Command)-1, "--members-run="+runs.Oldest, "--member-behind="+runs.Behind)
 	return pod, c.fillTrial(pod, revision)
+}
+
+// tryWithHostCertificates lets the smoke test read the certificates that the host has, instead of those in Secrets.
+func tryWithHostCertificates(pod *corev1.Pod) {
+	trial := &pod.Spec.InitContainers[1]
+	i := slices.IndexFunc(trial.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == "leaves" })
+	trial.VolumeMounts[i].MountPath = "/etc/kubernetes/static-pod-certs"
+	trial.SecurityContext.SELinuxOptions = pod.Spec.Containers[0].SecurityContext.SELinuxOptions
+	pod.Spec.Volumes = append(pod.Spec.Volumes, hostDirectory("leaves", hostResources+"/etcd-certs"))
 }
 
 // isOfFormerOperator reports whether a revision was made by the operator that OpenShift ships today.
@@ -92,7 +108,8 @@ func (c *controller) fillTrial(pod *corev1.Pod, revision string) error {
 	return nil
 }
 
-// hostPod returns the pod that brings what has no revision to a node.
+// hostPod returns the pod that brings what has no revision to a node. It brings what the operator has, and the host keeps its own
+// copy of the rest: the member list may be unknown, or a Secret missing, for want of what this pod brings (rule R13.10).
 func (c *controller) hostPod(p *pass.Pass, node string) (*corev1.Pod, error) {
 	cluster, err := clusterFile(p)
 	if err != nil {
@@ -103,70 +120,78 @@ func (c *controller) hostPod(p *pass.Pass, node string) (*corev1.Pod, error) {
 		return nil, err
 	}
 	pod := bindata.MustDecode[corev1.Pod]("etcd/installer-pod.yaml")
-	pod.Annotations[clusterAnnotation], pod.Annotations[filesAnnotation] = cluster, files
+	pod.Annotations[filesAnnotation], pod.Annotations[nodeAnnotation] = files, nodeUID(p, node)
 	pod.Spec.NodeName = node
 	container := &pod.Spec.Containers[0]
 	container.Image = c.OperatorImage
 	container.Args = append(container.Args, "--node="+node)
-	sources := []corev1.VolumeProjection{
-		configMap(bundles, "configmaps/"+bundles, bundleKeys...),
-		{DownwardAPI: &corev1.DownwardAPIProjection{Items: []corev1.DownwardAPIVolumeFile{{
-			Path: "cluster/" + start.ClusterFile, FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.annotations['" + clusterAnnotation + "']"},
-		}}}},
+	sources := []corev1.VolumeProjection{configMap(bundles, "configmaps/"+bundles, bundleKeys...)}
+	if cluster != "" {
+		pod.Annotations[clusterAnnotation] = cluster
+		sources = append(sources, corev1.VolumeProjection{DownwardAPI: &corev1.DownwardAPIProjection{
+			Items: []corev1.DownwardAPIVolumeFile{{
+				Path:     "cluster/" + start.ClusterFile,
+				FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.annotations['" + clusterAnnotation + "']"},
+			}},
+		}})
 	}
+	missing := missingLeaves(c.Secrets, node)
 	for _, leaf := range install.Leaves {
+		if slices.Contains(missing, leaf.Kind) {
+			container.Args = append(container.Args, "--keep-certificate="+leaf.Kind)
+			continue
+		}
 		sources = append(sources, secret(leaf.Kind+"-"+node, "secrets/"+leaf.Kind+"/tls.crt", "secrets/"+leaf.Kind+"/tls.key"))
 	}
 	pod.Spec.Volumes = append(pod.Spec.Volumes, projected("host", sources...))
 	return pod, nil
 }
 
-// clusterFile is what a member without data starts with.
+// clusterFile is what a member without data starts with; empty while the members are not known.
 func clusterFile(p *pass.Pass) (string, error) {
-	cluster := start.Cluster{ID: strconv.FormatUint(p.Snapshot.ClusterID, 16)}
+	cluster := start.Cluster{ID: clusterID(p)}
 	for _, m := range p.Etcd.Members {
 		if !m.Learner {
 			cluster.Endpoints = append(cluster.Endpoints, m.ClientURLs...)
 		}
 	}
-	if p.Snapshot.ClusterID == 0 || len(cluster.Endpoints) == 0 {
-		return "", pass.Outdated("the members of etcd are not known")
+	if cluster.ID == "" || len(cluster.Endpoints) == 0 {
+		return "", nil
 	}
 	slices.Sort(cluster.Endpoints)
 	content, err := json.Marshal(cluster)
 	return string(content), err
 }
 
-// AddFacts adds to a Snapshot that a node without its certificates is not fit for an install.
+// AddFacts adds to a Snapshot that a node without its certificates is not fit for an install. A host that has run etcd has its
+// own, and needs no Secret.
 func AddFacts(s *facts.Snapshot, cached corelisters.SecretLister) {
 	for i := range s.NodeStatuses {
 		n := &s.NodeStatuses[i]
-		n.Unfit = n.Unfit || !hasCertificates(cached, n.Node)
+		n.Unfit = n.Unfit || n.Current == 0 && len(missingLeaves(cached, string(n.Node))) > 0
 	}
 }
 
-// hasCertificates reports whether a node has all of its certificates, as far as a cache knows. Its pods would wait for them
-// without end.
-func hasCertificates(cached corelisters.SecretLister, node facts.NodeName) bool {
+// missingLeaves returns the kinds of certificates for which a node has no Secret, as far as a cache knows. A pod that mounts such
+// a Secret would never start.
+func missingLeaves(cached corelisters.SecretLister, node string) (kinds []string) {
 	for _, leaf := range install.Leaves {
-		if _, err := cached.Secrets(namespace).Get(leaf.Kind + "-" + string(node)); err != nil {
-			return false
+		if _, err := cached.Secrets(namespace).Get(leaf.Kind + "-" + node); err != nil {
+			kinds = append(kinds, leaf.Kind)
 		}
 	}
-	return true
+	return kinds
 }
 
-// digest identifies the state of a node's files. An error names what is missing.
+// digest identifies the state of a node's files.
 func (c *controller) digest(node string) (string, error) {
 	sum := sha256.New()
 	fmt.Fprintln(sum, c.OperatorImage)
 	for _, leaf := range install.Leaves {
-		name := leaf.Kind + "-" + node
-		pair, err := c.Secrets.Secrets(namespace).Get(name)
-		if err != nil {
-			return "", fmt.Errorf("read Secret %s: %w", name, err)
+		// The only error of a cache is that it lacks the object.
+		if pair, err := c.Secrets.Secrets(namespace).Get(leaf.Kind + "-" + node); err == nil {
+			fmt.Fprintf(sum, "%s\n%s\n", leaf.Kind, pair.Data[corev1.TLSCertKey])
 		}
-		fmt.Fprintf(sum, "%s\n%s\n", leaf.Kind, pair.Data[corev1.TLSCertKey])
 	}
 	trusted, err := c.ConfigMaps.ConfigMaps(namespace).Get(bundles)
 	if err != nil {
@@ -204,4 +229,9 @@ func configMap(name, folder string, keys ...string) corev1.VolumeProjection {
 
 func projected(name string, sources ...corev1.VolumeProjection) corev1.Volume {
 	return corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{Sources: sources, DefaultMode: new(secretMode)}}}
+}
+
+func hostDirectory(name, path string) corev1.Volume {
+	source := &corev1.HostPathVolumeSource{Path: path, Type: new(corev1.HostPathDirectory)}
+	return corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{HostPath: source}}
 }

@@ -156,9 +156,6 @@ func TestFilesAreOldWhenTheirContentIs(t *testing.T) {
 	if after, err := c.digest("a"); after == before || err != nil {
 		t.Errorf("another program: %s, %v", after, err)
 	}
-	if _, err := c.digest("c"); err == nil || !strings.Contains(err.Error(), "etcd-peer-c") {
-		t.Errorf("a missing certificate: %v", err)
-	}
 }
 
 // U5: a node that lost its manifest, or is new, waits for the first revision of this operator. It comes within seconds.

@@ -1,0 +1,67 @@
+package installer
+
+import (
+	"encoding/json"
+	"slices"
+	"strconv"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
+)
+
+const (
+	// listGrace is how long the member list may be unknown, as in an election, before a restore is suspected.
+	listGrace = 30 * time.Second
+	// resendInterval is how often hosts get their files again while the member list stays unknown.
+	resendInterval = 10 * time.Minute
+)
+
+// noteMemberList keeps track of how long the member list has been unknown.
+func (c *controller) noteMemberList(p *pass.Pass, r *pass.Result) {
+	if clusterID(p) != "" {
+		c.listUnknownSince = time.Time{}
+		return
+	}
+	now := c.Clock.Now()
+	if c.listUnknownSince.IsZero() {
+		c.listUnknownSince = now
+	}
+	if end := c.listUnknownSince.Add(listGrace); now.Before(end) {
+		passBy(r, end)
+	}
+}
+
+// isEvidence reports whether a completed pod says what its host has now (rule R13.10). A restore takes the API back in time and
+// leaves hosts in the present, so a pod from another etcd cluster proves nothing. Nor does one for an earlier Node of that name.
+func (c *controller) isEvidence(p *pass.Pass, pod *corev1.Pod) bool {
+	if pod.Annotations[nodeAnnotation] != nodeUID(p, pod.Spec.NodeName) {
+		return false
+	}
+	var madeIn start.Cluster
+	// A pod that was made without a member list has no such annotation, and so no ID.
+	_ = json.Unmarshal([]byte(pod.Annotations[clusterAnnotation]), &madeIn)
+	if id := clusterID(p); id != "" {
+		return madeIn.ID == id
+	}
+	// The operator may be locked out by a restore that it cannot see, until the hosts have the restored certificates.
+	return c.Clock.Since(c.listUnknownSince) < listGrace || madeIn.ID == "" && c.Clock.Since(finishedAt(pod)) < resendInterval
+}
+
+// clusterID is the ID of etcd's cluster as cluster.json has it; empty while it is unknown.
+func clusterID(p *pass.Pass) string {
+	if p.Snapshot.ClusterID == 0 {
+		return ""
+	}
+	return strconv.FormatUint(p.Snapshot.ClusterID, 16)
+}
+
+func nodeUID(p *pass.Pass, name string) string {
+	nodes := p.Objects.Nodes.Items
+	if i := slices.IndexFunc(nodes, func(n corev1.Node) bool { return n.Name == name }); i >= 0 {
+		return string(nodes[i].UID)
+	}
+	return ""
+}
