@@ -63,6 +63,30 @@ func TestADamagedSnapshotIsRefused(t *testing.T) {
 	}
 }
 
+func TestASnapshotNamesItsClusterAndTheEncryptionKeysOfLiveValues(t *testing.T) {
+	// A Namespace in protobuf: the type, then the object with its name and UID.
+	const namespace = "k8s\x00\n\x0f\n\x02v1\x12\tNamespace\x12\x14\n\x12\n\x0bkube-system*\x03uid"
+	for prefix, system := range map[string]string{"/kubernetes.io": namespace, "/registry": `{"metadata":{"uid":"uid"}}`} {
+		path := filepath.Join(t.TempDir(), "snapshot.db")
+		write(t, path, string(snapshot(t, leaf(2, entry{key: "key", bucket: true, value: bucketAt(3)}), leaf(3,
+			change(1, false, prefix+systemPath, system),
+			change(2, false, prefix+versionPath, `{"spec":{"clusterID":"id"}}`),
+			change(3, false, prefix+"/secrets/n/rewritten", "k8s:enc:aescbc:v1:1:x"),
+			change(4, false, prefix+"/secrets/n/deleted", "k8s:enc:aescbc:v1:2:x"),
+			change(5, true, prefix+"/secrets/n/deleted", ""),
+			change(6, false, prefix+"/configmaps/n/a", "k8s:enc:kms:v2:vault:\xff:"),
+			change(7, false, prefix+"/secrets/n/rewritten", "k8s:enc:aesgcm:v1:3:x"),
+			change(8, false, "/openshift.io/routes/n/b", "k8s:enc:aesgcm:v1:5:y"),
+			change(9, false, prefix+"/secrets/n/plain", "see k8s:enc:aescbc:v1:4:"),
+		))))
+		got, _, err := readSnapshot(path)
+		if err != nil || got.ClusterUID != "id" || got.SystemUID != "uid" ||
+			!cmp.Equal(got.EncryptionKeys, []string{"aesgcm:3", "kms:vault"}) {
+			t.Errorf("%s: got %+v, %v", prefix, got, err)
+		}
+	}
+}
+
 // What a member has read from a broken disk has the right hash.
 func TestADamagedDatabaseIsAnError(t *testing.T) {
 	root := func(value string) []byte { return leaf(2, entry{key: "key", bucket: true, value: value}) }
@@ -98,7 +122,9 @@ func FuzzReadDatabase(f *testing.F) {
 		content := snapshot(t)
 		content = content[:len(content)-sha256.Size]
 		binary.LittleEndian.PutUint64(content[min(int(at), len(content)-8):], value)
-		// It must end, without a panic.
-		_ = readDatabase(bytes.NewReader(content), int64(len(content)), func(string, []byte, []byte) error { return nil })
+		path := filepath.Join(t.TempDir(), "db")
+		write(t, path, string(content))
+		// It must return, without a panic.
+		_, _ = ReadDatabase(t.Context(), path)
 	})
 }

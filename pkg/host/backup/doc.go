@@ -3,7 +3,6 @@
 //
 //	format.go     the files of a backup; Find and Check are for whoever restores one
 //	snapshot.go   reads a snapshot to the end: its hash, its revision, its keys
-//	database.go   the file format of etcd's database
 //	member.go     where the data come from, and whether they are those of the cluster
 //	resources.go  what static pods need
 //	take.go       makes one backup

@@ -2,19 +2,28 @@ package backup
 
 import (
 	"bytes"
+	"context"
 	"crypto/sha256"
-	"encoding/binary"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"hash/maphash"
 	"io"
+	"maps"
 	"os"
+	"regexp"
+	"slices"
 	"strings"
+	"unique"
 
-	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/protobuf/encoding/protowire"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/host/internal/database"
 )
+
+// minPage divides the size of every database.
+const minPage = 512
 
 // Contents is what a snapshot says of itself.
 type Contents struct {
@@ -28,6 +37,12 @@ type Contents struct {
 	// Etcd is the version that all members had at least, OpenShift that of the whole cluster.
 	Etcd      string `json:"etcdVersion"`
 	OpenShift string `json:"openshiftVersion,omitempty"`
+	// EncryptionKeys are the keys of the current Secrets and ConfigMaps, as sorted "provider:name" pairs.
+	EncryptionKeys []string `json:"encryptionKeys,omitempty"`
+	// ClusterUID is spec.clusterID of OpenShift's ClusterVersion, and SystemUID the UID of the kube-system namespace.
+	// Unlike etcd's cluster ID, both survive a restore. Each is empty if its object is missing or unreadable.
+	ClusterUID string `json:"clusterUID,omitempty"`
+	SystemUID  string `json:"systemUID,omitempty"`
 }
 
 // Member is an entry of the member list, as etcd stores it.
@@ -52,38 +67,38 @@ func readSnapshot(path string) (Contents, File, error) {
 	if err != nil {
 		return Contents{}, File{}, fmt.Errorf("check %s: %w", path, err)
 	}
-	reader := contentsReader{Contents: Contents{Stored: map[string]int64{}}, live: map[uint64]struct{}{}, seed: maphash.MakeSeed()}
-	err = readDatabase(file, found.Bytes-sha256.Size, reader.read)
-	if err == nil && reader.Revision == 0 {
+	contents, err := ReadDatabase(context.Background(), path)
+	if err != nil {
+		return Contents{}, File{}, err
+	}
+	return contents, found, nil
+}
+
+// ReadDatabase checks the database of a stopped member, or a snapshot, and returns what is in it. A member's WAL may
+// have later changes. It fails after a second if a running etcd has locked the file.
+func ReadDatabase(ctx context.Context, path string) (Contents, error) {
+	r := contentsReader{live: map[uint64]unique.Handle[string]{}, seed: maphash.MakeSeed()}
+	r.Stored = map[string]int64{}
+	err := database.Walk(ctx, path, r.read)
+	if err == nil && r.Revision == 0 {
 		err = errors.New("it has no data")
 	}
 	if err != nil {
-		return Contents{}, File{}, fmt.Errorf("read %s: %w", path, err)
+		return Contents{}, fmt.Errorf("read %s: %w", path, err)
 	}
-	reader.Keys = len(reader.live)
-	return reader.Contents, found, nil
+	used := map[string]bool{}
+	for _, key := range r.live {
+		used[key.Value()] = true
+	}
+	delete(used, "")
+	r.Keys, r.EncryptionKeys = len(r.live), slices.Sorted(maps.Keys(used))
+	return r.Contents, nil
 }
 
 // LastRevision returns the revision of the last change in a database that etcd does not use; 0 if it cannot be read.
-func LastRevision(path string) (last int64) {
-	file, err := os.Open(path)
-	if err != nil {
-		return 0
-	}
-	defer file.Close()
-	info, err := file.Stat()
-	if err == nil {
-		err = readDatabase(file, info.Size(), func(bucket string, key, _ []byte) error {
-			if bucket == "key" && len(key) >= revisionLength {
-				last = int64(binary.BigEndian.Uint64(key))
-			}
-			return nil
-		})
-	}
-	if err != nil {
-		return 0
-	}
-	return last
+func LastRevision(path string) int64 {
+	contents, _ := ReadDatabase(context.Background(), path)
+	return contents.Revision
 }
 
 // checkHash returns what the whole file is like.
@@ -93,15 +108,15 @@ func checkHash(file *os.File) (File, error) {
 		return File{}, err
 	}
 	// A database consists of whole pages. What is more is the hash that etcd appends.
-	database := info.Size() - sha256.Size
-	if database <= 0 || database%minPage != 0 {
+	pages := info.Size() - sha256.Size
+	if pages <= 0 || pages%minPage != 0 {
 		return File{}, errors.New("the snapshot was cut off: its hash is missing")
 	}
 	sum, appended := sha256.New(), make([]byte, sha256.Size)
-	if _, err := io.Copy(sum, io.NewSectionReader(file, 0, database)); err != nil {
+	if _, err := io.Copy(sum, io.NewSectionReader(file, 0, pages)); err != nil {
 		return File{}, err
 	}
-	if _, err := file.ReadAt(appended, database); err != nil {
+	if _, err := file.ReadAt(appended, pages); err != nil {
 		return File{}, err
 	}
 	if !bytes.Equal(sum.Sum(nil), appended) {
@@ -114,17 +129,22 @@ func checkHash(file *os.File) (File, error) {
 // contentsReader collects Contents.
 type contentsReader struct {
 	Contents
-	// live has a hash of each key that was not deleted: names take much more memory.
-	live map[uint64]struct{}
+	// live maps the hash of each key that was not deleted to its encryption key. Names would take much more memory.
+	live map[uint64]unique.Handle[string]
 	seed maphash.Seed
 }
 
-const (
-	// revisionLength is that of a key in bucket key: two numbers with a sign between, and a mark if it is a deletion.
-	revisionLength = 17
+const versionPath, systemPath = "/config.openshift.io/clusterversions/version", "/namespaces/kube-system"
 
-	versionKey = "/kubernetes.io/config.openshift.io/clusterversions/version"
-)
+// IdentityKeys returns the keys that Identify reads, below OpenShift's prefix and that of plain Kubernetes.
+func IdentityKeys() []string {
+	return []string{
+		"/kubernetes.io" + versionPath, "/kubernetes.io" + systemPath, "/registry" + versionPath, "/registry" + systemPath,
+	}
+}
+
+// encryptedValue matches the prefix that an API server puts before a value that it has encrypted.
+var encryptedValue = regexp.MustCompile(`^k8s:enc:([^:]+):v[12]:([^:]+):`)
 
 func (r *contentsReader) read(bucket string, key, value []byte) error {
 	switch bucket {
@@ -145,39 +165,77 @@ func (r *contentsReader) read(bucket string, key, value []byte) error {
 }
 
 func (r *contentsReader) readChange(key, value []byte) error {
-	if len(key) < revisionLength {
-		return fmt.Errorf("%x is no revision", key)
+	change, err := database.ParseChange(key, value)
+	if err != nil {
+		return err
 	}
-	revision := int64(binary.BigEndian.Uint64(key))
-	if revision < r.Revision {
-		return fmt.Errorf("revision %d comes after %d", revision, r.Revision)
-	}
-	r.Revision = revision
-	var change mvccpb.KeyValue
-	if err := change.Unmarshal(value); err != nil {
-		return fmt.Errorf("read revision %d: %w", revision, err)
-	}
+	r.Revision = change.Revision
 	if len(change.Key) == 0 {
 		// A restore has raised the revision with it. It is no key.
 		return nil
 	}
-	r.Stored[typeOf(string(change.Key))] += int64(len(key) + len(value))
-	name := maphash.Bytes(r.seed, change.Key)
-	if len(key) > revisionLength {
-		delete(r.live, name)
-		return nil
+	kind, encryptionKey := typeOf(string(change.Key)), ""
+	r.Stored[kind] += int64(len(key) + len(value))
+	// Other API servers encrypt other types, with keys of the same names.
+	if kind == "secrets" || kind == "configmaps" {
+		encryptionKey = encryptionKeyOf(change.Value)
 	}
-	r.live[name] = struct{}{}
-	if string(change.Key) == versionKey {
+	if name := maphash.Bytes(r.seed, change.Key); change.Deleted {
+		delete(r.live, name)
+	} else {
+		r.live[name] = unique.Make(encryptionKey)
+	}
+	r.Identify(string(change.Key), change.Value)
+	return nil
+}
+
+// Identify takes OpenShift, ClusterUID or SystemUID from the value of one of IdentityKeys, and ignores other keys.
+func (c *Contents) Identify(key string, value []byte) {
+	switch key {
+	case "/kubernetes.io" + versionPath, "/registry" + versionPath:
 		var version struct {
+			Spec   struct{ ClusterID string }
 			Status struct{ Desired struct{ Version string } }
 		}
-		// Restoring needs no object of Kubernetes to be readable.
-		if json.Unmarshal(change.Value, &version) == nil {
-			r.OpenShift = version.Status.Desired.Version
-		}
+		// A restore needs no Kubernetes object to be readable.
+		_ = json.Unmarshal(value, &version)
+		c.OpenShift, c.ClusterUID = version.Status.Desired.Version, version.Spec.ClusterID
+	case "/kubernetes.io" + systemPath, "/registry" + systemPath:
+		c.SystemUID = uidOf(value)
 	}
-	return nil
+}
+
+func encryptionKeyOf(value []byte) string {
+	if found := encryptedValue.FindSubmatch(value); found != nil {
+		return string(found[1]) + ":" + string(found[2])
+	}
+	return ""
+}
+
+// uidOf returns metadata.uid of a Kubernetes object that is stored as protobuf or JSON.
+func uidOf(value []byte) string {
+	if message, ok := bytes.CutPrefix(value, []byte("k8s\x00")); ok {
+		const raw, metadata, uid = 2, 1, 5
+		return string(field(field(field(message, raw), metadata), uid))
+	}
+	var object struct{ Metadata struct{ UID string } }
+	_ = json.Unmarshal(value, &object)
+	return object.Metadata.UID
+}
+
+// field returns a length-delimited field of a protobuf message; nil if it has none.
+func field(message []byte, want protowire.Number) []byte {
+	for {
+		number, kind, length := protowire.ConsumeField(message)
+		if length < 0 {
+			return nil
+		}
+		if number == want && kind == protowire.BytesType {
+			value, _ := protowire.ConsumeBytes(message[protowire.SizeTag(number):])
+			return value
+		}
+		message = message[length:]
+	}
 }
 
 // typeOf returns the type of the object with a key, as `oc get` takes it. A key is /PREFIX/TYPE/..., or /PREFIX/GROUP/TYPE/...

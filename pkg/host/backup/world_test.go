@@ -19,7 +19,14 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
-const testPage = 4096
+// bbolt's file format, so that tests can build files that bbolt would never write.
+const (
+	testPage                          = 4096
+	pageHead, elementHead, metaLength = 16, 16, 64
+	branchPage, leafPage, metaPage    = 1, 2, 4
+	subtree                           = 1
+	magic, format                     = 0xED0CDAED, 2
+)
 
 type entry struct {
 	key, value string
@@ -45,26 +52,34 @@ func leaf(id uint64, entries ...entry) []byte {
 	return page
 }
 
-// branch makes a page above others.
+// branch makes a page above others. Page 4 begins with revision 4, page 5 with revision 9.
 func branch(id uint64, below ...uint64) []byte {
 	page := make([]byte, pageHead+len(below)*elementHead)
 	binary.LittleEndian.PutUint64(page, id)
 	binary.LittleEndian.PutUint16(page[8:], branchPage)
 	binary.LittleEndian.PutUint16(page[10:], uint16(len(below)))
 	for i, child := range below {
-		binary.LittleEndian.PutUint64(page[pageHead+i*elementHead+8:], child)
+		at, key := pageHead+i*elementHead, change(5*child-16, false, "", "").key
+		binary.LittleEndian.PutUint32(page[at:], uint32(len(page)-at))
+		binary.LittleEndian.PutUint32(page[at+4:], uint32(len(key)))
+		binary.LittleEndian.PutUint64(page[at+8:], child)
+		page = append(page, key...)
 	}
 	return page
 }
 
-func meta(id uint64) []byte {
+func meta(id, pages uint64) []byte {
 	page := make([]byte, pageHead+metaLength)
 	binary.LittleEndian.PutUint64(page, id)
+	binary.LittleEndian.PutUint16(page[8:], metaPage)
 	m := page[pageHead:]
 	binary.LittleEndian.PutUint32(m, magic)
 	binary.LittleEndian.PutUint32(m[4:], format)
 	binary.LittleEndian.PutUint32(m[8:], testPage)
 	binary.LittleEndian.PutUint64(m[16:], 2)
+	// etcd stores no list of free pages.
+	binary.LittleEndian.PutUint64(m[32:], 1<<64-1)
+	binary.LittleEndian.PutUint64(m[40:], pages)
 	binary.LittleEndian.PutUint64(m[48:], id)
 	sum := fnv.New64a()
 	_, _ = sum.Write(m[:metaLength-8])
@@ -106,14 +121,17 @@ func snapshot(t *testing.T, pages ...[]byte) []byte {
 				entry{key: "key", bucket: true, value: bucketAt(3)},
 				entry{key: "members", bucket: true, value: bucketAt(0, leaf(0, entry{key: "1f", value: `{"id":31,"peerURLs":["https://192.0.2.1:2380"],"name":"a"}`})...)}),
 			branch(3, 4, 5),
-			leaf(4, change(2, false, versionKey, version), change(7, false, "b", "")),
+			leaf(4, change(4, false, "/kubernetes.io"+versionPath, version), change(7, false, "b", "")),
 			long,
 		}
 	}
 	var content []byte
-	for _, page := range append([][]byte{meta(0), meta(1)}, pages...) {
+	for _, page := range append([][]byte{make([]byte, 2*testPage)}, pages...) {
 		content = append(content, page...)
 		content = append(content, make([]byte, (testPage-len(page)%testPage)%testPage)...)
+	}
+	for id := range uint64(2) {
+		copy(content[id*testPage:], meta(id, uint64(len(content)/testPage)))
 	}
 	sum := sha256.Sum256(content)
 	return append(content, sum[:]...)
