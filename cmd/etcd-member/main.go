@@ -27,6 +27,12 @@ func main() {
 	}
 }
 
+// codedError has a termination message that the operator can read.
+type codedError interface {
+	error
+	TerminationMessage() string
+}
+
 // withReason lets a command leave the reason for its end where the kubelet reads it.
 func withReason(command *cobra.Command) *cobra.Command {
 	run := command.RunE
@@ -35,7 +41,11 @@ func withReason(command *cobra.Command) *cobra.Command {
 		err := run(command, arguments)
 		if err != nil && *path != "" {
 			// The message is also the last line of the log.
-			err = errors.Join(err, os.WriteFile(*path, []byte(err.Error()), 0o600))
+			message := err.Error()
+			if coded, ok := errors.AsType[codedError](err); ok {
+				message = coded.TerminationMessage()
+			}
+			err = errors.Join(err, os.WriteFile(*path, []byte(message), 0o600))
 		}
 		return err
 	}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"time"
@@ -39,6 +40,9 @@ func healthCommand() *cobra.Command {
 			defer client.Close()
 			c.Files["/revision"] = filepath.Join(r.DataDirectory, start.RevisionFile)
 			c.Files["/disabled"] = filepath.Join(r.HostFolder, start.DisabledFile)
+			c.Handlers = map[string]http.Handler{serve.StatusPath: &serve.Status{
+				Local: localHTTP, DataDirectory: r.DataDirectory, Disabled: func() bool { return start.IsDisabled(r.HostFolder) },
+			}}
 			go func() {
 				if err := record.Programs(command.Context(), r.HostFolder); err != nil {
 					fmt.Fprintln(r.Log, err)
@@ -49,6 +53,7 @@ func healthCommand() *cobra.Command {
 		},
 	})
 	command.Flags().StringVar(&r.HostFolder, "host-dir", "", "folder with what the host remembers")
+	command.Flags().BoolVar(&c.PrivateFiles, "require-client-cert", false, "require a client certificate on all routes but /readyz and /healthz")
 	require(command, "host-dir")
 	return command
 }

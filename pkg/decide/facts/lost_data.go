@@ -5,8 +5,8 @@ import (
 	"strconv"
 )
 
-// SayLostData says that a host has no data of the member that is listed for it, or cannot read them. The start of etcd ends with
-// these words, and the operator finds them in the status of the pod.
+// SayLostData says that a host has no data of the member that is listed for it, or cannot read them. Older releases send and read
+// only this sentence instead of a HostStatus, so its words must not change.
 func SayLostData(m MemberID, damaged bool) string {
 	if damaged {
 		return "the data of member " + m.String() + " are damaged"

@@ -159,6 +159,8 @@ type Member struct {
 	Fragmented Fact
 	// DefragmentedLately: it is too early to defragment the member again.
 	DefragmentedLately bool
+	// Disk is what its host reports.
+	Disk Disk `json:",omitzero"`
 
 	// AddressClaimed says whether a Node of any label, or (with a functional Machine API) a Machine of any role, has
 	// one of the member's addresses; false only after live reads.
@@ -247,10 +249,13 @@ type EtcdPod struct {
 	Ready Fact
 	// Revision is the revision that the pod was made from, read from its label; 0 when unknown.
 	Revision int
-	// LostData is the member that has lost its data on this host, as the host says now (see SayLostData); 0 for none.
+	// LostData is the member that has lost its data on this host, as the host says now (see HostStatus); 0 for none.
 	// DataDamaged: there are some, and nobody can read them.
 	LostData    MemberID
 	DataDamaged bool
+	// Cause is why etcd does not run, as the host says; empty if it says nothing. CauseMessage has its words, for reports.
+	Cause        HostCode `json:",omitempty"`
+	CauseMessage string   `json:",omitempty"`
 }
 
 // NodeStatus is one entry of status.nodeStatuses of the etcd resource.

@@ -34,8 +34,11 @@ type Config struct {
 	Patience time.Duration
 	// Add returns lines that follow each answer of etcd; nil for none.
 	Add func() string
-	// Files are answered with files of this host.
-	Files map[string]string
+	// Files are answered with files of this host. With PrivateFiles they need a client certificate by the authorities in TLS.
+	Files        map[string]string
+	PrivateFiles bool
+	// Handlers are further routes, which always need such a certificate.
+	Handlers map[string]http.Handler
 }
 
 // Run serves until ctx ends.
@@ -80,7 +83,14 @@ func (c Config) server() (*http.Server, error) {
 		})
 	}
 	for path, file := range c.Files {
-		mux.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, file) })
+		var handler http.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, file) })
+		if c.PrivateFiles {
+			handler = c.authenticated(handler)
+		}
+		mux.Handle(path, handler)
+	}
+	for path, handler := range c.Handlers {
+		mux.Handle(path, c.authenticated(handler))
 	}
 	return &http.Server{
 		Addr:              c.Address,
@@ -91,7 +101,7 @@ func (c Config) server() (*http.Server, error) {
 			if err != nil {
 				return nil, err
 			}
-			config.CipherSuites = suites
+			config.CipherSuites, config.ClientAuth = suites, tls.RequestClientCert
 			if c.MinVersion == "TLS1.3" {
 				config.MinVersion = tls.VersionTLS13
 			}

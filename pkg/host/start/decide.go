@@ -66,6 +66,8 @@ type Situation struct {
 	Later, Silent string
 	// Disabled: a person does not want etcd to start with these data.
 	Disabled bool
+	// ClusterDisabled: etcd is disabled for the cluster that answers. That is known even if the data is lost or unreadable.
+	ClusterDisabled bool
 }
 
 // Decision is a step and its reason, one line for the log and the pod's termination message.
@@ -78,6 +80,8 @@ type Decision struct {
 
 // noQuorum is for whoever finds a host without data and no API server to ask.
 const noQuorum = "; if quorum is lost for good, quorum-restore.sh names the host that can go on"
+
+var waitDisabled = Decision{Wait, facts.HostDisabled, "etcd is disabled on this host, and waits for a restored cluster; to start it on its old data, delete " + DisabledFile + " in /etc/kubernetes/static-pod-resources/etcd-host"}
 
 // Decide returns how the member starts (rule R12.2, invariant I16). The order of the questions matters:
 //
@@ -94,7 +98,7 @@ func Decide(s Situation) Decision {
 	case s.MountMissing:
 		return Decision{Stop, facts.HostDataNotMounted, "the data directory was a mount of its own when etcd ran here last, and is none now: mount its disk; if the data were moved for good, delete " + startedFile + " on the host"}
 	case s.Disabled && (s.List == nil || s.List.ClusterID == s.Data.Cluster):
-		return Decision{Wait, facts.HostDisabled, "etcd is disabled on this host, and waits for a restored cluster; to start it on its old data, delete " + DisabledFile + " in /etc/kubernetes/static-pod-resources/etcd-host"}
+		return waitDisabled
 	case s.List == nil && s.Data.Condition == Readable && s.Later != "":
 		return Decision{Wait, facts.HostWaitsForLaterCluster, fmt.Sprintf("%s has later data, of another cluster than %x; etcd waits for a member of that cluster; if that one has lost quorum for good, run quorum-restore.sh on %[1]s", s.Later, s.Data.Cluster)}
 	case s.List == nil && s.Data.Condition == Readable && s.Silent != "":
@@ -126,10 +130,17 @@ func (s Situation) withData() Decision {
 	}
 }
 
-func (s Situation) withoutData() Decision {
+// listed returns the index of this host's member in the list; -1 if it has none.
+func (s Situation) listed() int {
 	// The host may have another address now. Damaged data can still name their member.
-	i := slices.IndexFunc(s.List.Members, func(m etcdclient.Member) bool { return m.ID == s.Data.Member || slices.Contains(m.PeerURLs, s.PeerURL) })
+	return slices.IndexFunc(s.List.Members, func(m etcdclient.Member) bool { return m.ID == s.Data.Member || slices.Contains(m.PeerURLs, s.PeerURL) })
+}
+
+func (s Situation) withoutData() Decision {
+	i := s.listed()
 	switch {
+	case i >= 0 && s.List.Members[i].Started() && s.ClusterDisabled:
+		return waitDisabled
 	case i >= 0 && s.List.Members[i].Started():
 		code := facts.HostDataLost
 		if s.Data.Condition == Damaged {

@@ -11,6 +11,7 @@
 //	aside.go     sets the data of a removed member aside
 //	space.go     lets etcd defragment its database first
 //	probes.go    answers the probes of the pod with the reason for a wait
+//	status.go    tells the operator that reason by a code
 //	run.go       repeats the decision until etcd can start, and starts it once its ports are free
 //	priority.go  lets etcd run and write before others, and trial restores after them
 //

@@ -60,7 +60,9 @@ type Config struct {
 
 // Run decides how the member starts until it has started. It returns an error when only a person can help; nil when ctx
 // has ended.
-func Run(ctx context.Context, c Config) error {
+func Run(ctx context.Context, c Config) error { return withCode(c.run(ctx)) }
+
+func (c Config) run(ctx context.Context) error {
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS})
 	defer client.Close()
 	probes := answerProbes(c.Probes)
@@ -75,6 +77,7 @@ func Run(ctx context.Context, c Config) error {
 			return err
 		}
 		d := Decide(s)
+		probes.report(s.status(d))
 		if d.Step == Wait && unheard != nil {
 			d.Reason += ": " + unheard.Error()
 		}
@@ -85,10 +88,10 @@ func Run(ctx context.Context, c Config) error {
 		probes.say(d.Reason)
 		switch d.Step {
 		case Stop:
-			return errors.New(d.Reason)
+			return s.exit(d)
 		case Report:
 			if c.Now().Sub(began) > patience {
-				return errors.New(d.Reason)
+				return s.exit(d)
 			}
 			rest(ctx)
 		case SetAside:
@@ -155,7 +158,7 @@ func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard ma
 	list, unheard := client.MemberList(ctx, cluster.Endpoints)
 	switch {
 	case unheard == nil:
-		s.List = &list
+		s.List, s.ClusterDisabled = &list, isDisabledIn(c.HostFolder, list.ClusterID)
 		if s.Data.Condition == Readable && s.Data.Cluster != list.ClusterID {
 			replaced, err := client.Replaced(ctx, cluster.Endpoints)
 			if err != nil {

@@ -1,0 +1,120 @@
+package serve
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"sync"
+	"syscall"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+)
+
+const (
+	// StatusPath is answered with a facts.HostStatus: on port 9980, and on etcd's local port until etcd takes that over.
+	StatusPath = "/v1/status"
+
+	// minFreeBytes is what etcd preallocates: the current WAL segment and the next one.
+	minFreeBytes = 2 * 64_000_000
+	localTimeout = time.Second
+)
+
+// Status answers StatusPath with the reason why etcd does not run on this host, and the free space of its disk (rule R12.7).
+type Status struct {
+	// Local is the URL of etcd's local HTTP port. Before etcd runs, `etcd-member start` answers there.
+	Local         string
+	DataDirectory string
+	// Disabled reports whether an administrator has disabled etcd. It is asked only while container etcd does not answer.
+	Disabled func() bool
+
+	// writing is held during a test write, so that a disk that hangs blocks only one thread.
+	writing sync.Mutex
+}
+
+// ServeHTTP implements http.Handler.
+func (s *Status) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set("Content-Type", "application/json")
+	// An error means that the client is gone.
+	_ = json.NewEncoder(w).Encode(s.read(r.Context()))
+}
+
+func (s *Status) read(ctx context.Context) facts.HostStatus {
+	var free *int64
+	var disk syscall.Statfs_t
+	if syscall.Statfs(s.DataDirectory, &disk) == nil {
+		free = new(int64(disk.Bavail) * disk.Bsize)
+	}
+	status := s.cause(ctx, free)
+	status.FreeBytes = free
+	return status
+}
+
+func (s *Status) cause(ctx context.Context, free *int64) facts.HostStatus {
+	ctx, cancel := context.WithTimeout(ctx, localTimeout)
+	defer cancel()
+	status := facts.NewHostStatus("", "")
+	switch err := get(ctx, s.Local+StatusPath, nil, &status); {
+	case errors.Is(err, ErrNotFound), errors.Is(err, context.DeadlineExceeded):
+		// etcd has the port, and does not know the route. It exits if it cannot write.
+		return facts.NewHostStatus("", "")
+	case err == nil && status.Code != facts.HostStarting && status.Code != facts.HostWaitsToBeAdded:
+		return status
+	case err != nil && s.Disabled():
+		// The kubelet may wait five minutes before it starts the container that would say so.
+		return facts.NewHostStatus(facts.HostDisabled, "etcd is disabled on this host")
+	}
+	if free != nil && *free < minFreeBytes {
+		return facts.NewHostStatus(facts.HostDiskFull,
+			fmt.Sprintf("%s has less than %d MB free, which etcd needs for its WAL", s.DataDirectory, minFreeBytes/1_000_000))
+	}
+	// The error has the name of the test file, which changes each time.
+	if errno, failed := errors.AsType[syscall.Errno](s.testWrite()); failed {
+		return facts.NewHostStatus(cmp.Or(DiskCode(errno), facts.HostDiskNotWritable), "write to "+s.DataDirectory+": "+errno.Error())
+	}
+	return status
+}
+
+// testWrite finds what free space does not show: a read-only or failing file system, a quota, no inodes.
+func (s *Status) testWrite() error {
+	if !s.writing.TryLock() {
+		return nil
+	}
+	defer s.writing.Unlock()
+	file, err := os.CreateTemp(s.DataDirectory, ".write-test-*")
+	if err != nil {
+		return err
+	}
+	removed := os.Remove(file.Name())
+	_, err = file.Write([]byte{0})
+	return errors.Join(err, file.Sync(), file.Close(), removed)
+}
+
+// DiskCode returns the code for an error that shows a full or unwritable disk; empty for any other.
+func DiskCode(err error) facts.HostCode {
+	switch {
+	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
+		return facts.HostDiskFull
+	case errors.Is(err, syscall.EROFS), errors.Is(err, syscall.EIO):
+		return facts.HostDiskNotWritable
+	}
+	return ""
+}
+
+// AskStatus returns the status of another host. config must have a client certificate. The error is ErrNotFound for a host of an
+// older release.
+func AskStatus(ctx context.Context, address string, config *tls.Config) (facts.HostStatus, error) {
+	var status facts.HostStatus
+	if err := Ask(ctx, address, StatusPath, config, &status); err != nil {
+		return facts.HostStatus{}, err
+	}
+	if status.Format != facts.HostStatusFormat {
+		return facts.HostStatus{}, fmt.Errorf("the status of %s has format %q, want %q", address, status.Format, facts.HostStatusFormat)
+	}
+	return status, nil
+}
