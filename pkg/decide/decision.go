@@ -31,5 +31,9 @@ func About(s facts.Snapshot) Decisions {
 	s.PlannedInstall, s.PlannedDefragmentation = d.Rollout.Hold, d.Defrag.Hold
 	d.Snapshot = s
 	d.Hooks, d.Guard = hook.DecideView(view), guard.DecideView(view)
+	d.Guard.Finding = membership.WithCause(view, d.Guard.Finding)
+	for i, hold := range d.Guard.Holds {
+		d.Guard.Holds[i] = membership.WithCause(view, hold)
+	}
 	return d
 }

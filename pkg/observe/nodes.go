@@ -130,21 +130,10 @@ func (c *conversion) etcdPod(node string) facts.EtcdPod {
 				pod.ContainerRunning = facts.Known(status.State.Running != nil)
 			}
 			pod.ContainerReady = facts.Known(status.Ready)
-			pod.LostData, pod.DataDamaged = lostData(&status)
+			convertCause(&pod, &status, c.Etcd.Hosts[facts.NodeName(node)].Status)
 		}
 	}
 	return pod
-}
-
-// lostData returns what the host has said of a member's data when the container ended. Once it runs again that may be outdated: a
-// person may have mounted the disk.
-func lostData(status *corev1.ContainerStatus) (facts.MemberID, bool) {
-	for _, state := range []*corev1.ContainerState{&status.State, &status.LastTerminationState} {
-		if state.Terminated != nil && status.State.Running == nil {
-			return facts.ReadLostData(state.Terminated.Message)
-		}
-	}
-	return 0, false
 }
 
 // PodReady is what a pod's condition Ready says.

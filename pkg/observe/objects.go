@@ -85,6 +85,8 @@ type Etcd struct {
 	Members    []etcdclient.Member
 	// Probes holds at most one entry for each member; a member without one was not asked.
 	Probes []Probe
+	// Hosts has an entry for each node that was asked for its status.
+	Hosts map[facts.NodeName]Host
 }
 
 // Probe is what one member reported through its own endpoint.

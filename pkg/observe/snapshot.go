@@ -38,6 +38,7 @@ func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	c.convertNodes()
 	c.claimAddresses()
 	c.convertDefragmenting()
+	c.convertDisks()
 	c.convertRevisions()
 	c.convertGuards()
 	memory.end(c.s.Members)

@@ -99,7 +99,7 @@ func endedBy(t *corev1.ContainerStateTerminated) string {
 	if !t.FinishedAt.IsZero() {
 		how += " at " + t.FinishedAt.UTC().Format(time.RFC3339)
 	}
-	return because(how, t.Reason, t.Message)
+	return because(how, t.Reason, cmp.Or(facts.ReadTerminationMessage(t.Message).Message, t.Message))
 }
 
 // How much of a message is shown, in bytes.

@@ -28,7 +28,7 @@ func ObserveOnce(ctx context.Context, config *rest.Config) (observe.Observation,
 	defer etcd.Close()
 	observer := live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine,
-		Etcd: etcd, Clock: clock.RealClock{}, Memory: observe.ElapsedMemory(),
+		Etcd: etcd, AskHost: live.AskHostWith(etcdFiles), Clock: clock.RealClock{}, Memory: observe.ElapsedMemory(),
 	})
 	observer.Start(ctx)
 	filled, stop := context.WithTimeout(ctx, startLimit)

@@ -114,6 +114,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	observer := live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine,
 		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: guards.Outdated,
+		AskHost: live.AskHostWith(etcdFiles),
 	})
 	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
 	comparisons := compare.NewMemory(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))

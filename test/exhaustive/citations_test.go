@@ -79,8 +79,8 @@ func checkCitations(t *testing.T, checkers []*checker) {
 	rules, reasons := declared(t, "Rule"), declared(t, "Reason")
 	cited := map[string]bool{}
 	for _, entry := range reason.Entries {
-		// pkg/decide/certificates, backup, restore and defrag have worlds of their own.
-		if slices.Contains([]string{"Certificates", "Backups", "Restores", "Defragmentation"}, entry.Group) {
+		// pkg/decide/certificates, backup, restore and defrag have worlds of their own, and so have the causes that hosts report.
+		if slices.Contains([]string{"Certificates", "Backups", "Restores", "Defragmentation", "Hosts"}, entry.Group) {
 			cited[string(entry.Rule)], cited[string(entry.Reason)] = true, true
 		}
 	}

@@ -65,6 +65,9 @@ func (p *draft) judgeAdd(node *facts.Node, machine *facts.Machine, ambiguous boo
 	if no := nodeStays(node); no.Reason != "" {
 		return no
 	}
+	if no := p.hostCanJoin(node); no.Reason != "" {
+		return no
+	}
 	if no := podWaitsToJoin(node); no.Reason != "" {
 		return no
 	}

@@ -75,6 +75,7 @@ func (p *draft) decide() Decision {
 		return Decision{Action: Wait, Finding: why, Endpoints: Endpoints{Stay: why.Reason != reason.ExternalEtcdInCharge && p.endpointsLackOne()}}
 	}
 	p.warnOfAlarms()
+	p.warnOfCauses()
 	p.considerRemovals()
 	p.considerPromotions()
 	p.considerAdds()
@@ -200,11 +201,11 @@ func rank(a Action) int {
 func (p *draft) allow(c candidate) { p.allowed = append(p.allowed, c) }
 
 func (p *draft) refuse(a Action, t Target, why reason.Finding) {
-	p.refused = append(p.refused, Refusal{a, t, why})
+	p.refused = append(p.refused, Refusal{a, t, WithCause(p.View, why)})
 }
 
 func (p *draft) warn(t Target, why reason.Finding) {
-	p.warnings = append(p.warnings, Warning{t, why})
+	p.warnings = append(p.warnings, Warning{t, WithCause(p.View, why)})
 }
 
 func targetOf(m *facts.HostedMember) Target {

@@ -6,13 +6,15 @@ import (
 )
 
 // Finding is one sentence of a decision before it is put into words: the Reason and what the sentence is
-// about. It holds no text of its own, so that deciding costs little and every report says the same.
+// about. It holds no message of its own, so that deciding costs little and every report says the same.
 type Finding struct {
 	Reason Reason
 	// Subject is the object that the sentence is about, Other the one that it depends on; empty when there is none.
 	Subject, Other string
 	// Have and Need are counts or seconds, as the Reason's sentence says.
 	Have, Need int
+	// Remedy replaces that of the Reason if it is set: the host of a member that is down has said why (rule R12.7).
+	Remedy string `json:",omitempty"`
 }
 
 var byReason = func() map[Reason]Entry {
@@ -36,7 +38,12 @@ func (f Finding) Rule() Rule { return byReason[f.Reason].Rule }
 func (f Finding) Message() string { return f.Fill(byReason[f.Reason].Message) }
 
 // Unblock says what would change it: "nothing" when the operator goes on by itself.
-func (f Finding) Unblock() string { return f.Fill(byReason[f.Reason].Unblock) }
+func (f Finding) Unblock() string {
+	if f.Remedy != "" {
+		return f.Remedy
+	}
+	return f.Fill(byReason[f.Reason].Unblock)
+}
 
 // Fill puts the fields of f into a sentence as a Message has it, with {subject}, {other}, {have} and {need}.
 func (f Finding) Fill(template string) string {

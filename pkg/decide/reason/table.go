@@ -43,6 +43,7 @@ const (
 	R10_4 Rule = "R10.4"
 	R10_5 Rule = "R10.5"
 	R11   Rule = "R11"
+	R12_7 Rule = "R12.7"
 	R14_1 Rule = "R14.1"
 	R14_3 Rule = "R14.3"
 	R14_4 Rule = "R14.4"
@@ -163,6 +164,21 @@ const (
 	LeaseNotFresh        Reason = "LeaseNotFresh"
 	RefusedByEtcd        Reason = "RefusedByEtcd"
 	DecidedAnew          Reason = "DecidedAnew"
+)
+
+// Hosts: why etcd is down.
+const (
+	EtcdDisabled             Reason = "EtcdDisabled"
+	EtcdDiskFull             Reason = "EtcdDiskFull"
+	EtcdDiskNotWritable      Reason = "EtcdDiskNotWritable"
+	EtcdDataNotMounted       Reason = "EtcdDataNotMounted"
+	EtcdDataOfAnotherCluster Reason = "EtcdDataOfAnotherCluster"
+	EtcdDataUnusable         Reason = "EtcdDataUnusable"
+	EtcdWaitsForSilentHosts  Reason = "EtcdWaitsForSilentHosts"
+	EtcdWaitsForLaterCluster Reason = "EtcdWaitsForLaterCluster"
+	EtcdWaitsForQuorum       Reason = "EtcdWaitsForQuorum"
+	EtcdWaitsForRoom         Reason = "EtcdWaitsForRoom"
+	EtcdDoesNotStart         Reason = "EtcdDoesNotStart"
 )
 
 // Hooks.
@@ -566,6 +582,39 @@ var Entries = []Entry{
 	{Reason: DecidedAnew, Rule: R10_2, Group: "Membership: changes that are decided and not made yet",
 		Message: "the change of {subject} is decided anew: {other}",
 		Unblock: "nothing: the next pass decides; if it lasts, the API server or etcd is slow, or its members disagree", DegradedAfter: 10 * time.Minute},
+	{Reason: EtcdDisabled, Rule: R12_7, Group: "Hosts",
+		Message: "etcd is disabled on node {subject}: disable-etcd.sh was run there",
+		Unblock: "run `sudo rm /etc/kubernetes/static-pod-resources/etcd-host/disabled.json` on node {subject}, unless a restore is about to happen; after a restore the node rejoins by itself", DegradedAfter: 30 * time.Minute},
+	{Reason: EtcdDiskFull, Rule: R12_7, Group: "Hosts",
+		Message: "etcd is down on node {subject} because its disk is full: {other}",
+		Unblock: "free space on the disk with /var/lib/etcd on node {subject}, and leave /var/lib/etcd/member as it is; etcd then restarts by itself", DegradedAfter: 5 * time.Minute},
+	{Reason: EtcdDiskNotWritable, Rule: R12_7, Group: "Hosts",
+		Message: "etcd is down on node {subject} because its disk is not writable: {other}",
+		Unblock: "check `dmesg` and `findmnt -T /var/lib/etcd` on node {subject}, and repair or remount the file system; if the disk has failed, replace the node", DegradedAfter: 5 * time.Minute},
+	{Reason: EtcdDataNotMounted, Rule: R12_7, Group: "Hosts",
+		Message: "etcd is down on node {subject} because its data directory is not mounted: {other}",
+		Unblock: "mount the disk at /var/lib/etcd on node {subject}; etcd then restarts by itself", DegradedAfter: 5 * time.Minute},
+	{Reason: EtcdDataOfAnotherCluster, Rule: R12_7, Group: "Hosts",
+		Message: "etcd is down on node {subject} because its data belongs to another cluster: {other}",
+		Unblock: "check which cluster node {subject} belongs to; if it is this one, move /var/lib/etcd/member there to a safe place, and the node rejoins", DegradedAfter: 5 * time.Minute},
+	{Reason: EtcdDataUnusable, Rule: R12_7, Group: "Hosts",
+		Message: "etcd is down on node {subject} because its data is lost or damaged: {other}",
+		Unblock: "keep the other voters healthy; the operator then removes the member on node {subject} and re-adds it", DegradedAfter: 30 * time.Minute},
+	{Reason: EtcdWaitsForSilentHosts, Rule: R12_7, Group: "Hosts",
+		Message: "etcd on node {subject} is waiting for hosts that do not answer: {other}",
+		Unblock: "check that node {subject} can reach ports 2379 and 9980 of the other control-plane nodes; otherwise etcd starts when the wait expires", DegradedAfter: 30 * time.Minute},
+	{Reason: EtcdWaitsForLaterCluster, Rule: R12_7, Group: "Hosts",
+		Message: "etcd on node {subject} is waiting for a restored cluster: {other}",
+		Unblock: "check that node {subject} can reach port 2379 of the host with the later data; it then rejoins by itself", DegradedAfter: 30 * time.Minute},
+	{Reason: EtcdWaitsForQuorum, Rule: R12_7, Group: "Hosts",
+		Message: "etcd on node {subject} has no usable data and cannot reach the cluster: {other}",
+		Unblock: "check that node {subject} can reach port 2379 of the other control-plane nodes, and see the log of container etcd in pod etcd-{subject}", DegradedAfter: 30 * time.Minute},
+	{Reason: EtcdWaitsForRoom, Rule: R12_7, Group: "Hosts",
+		Message: "etcd on node {subject} is waiting for disk space beside old data that it must keep: {other}",
+		Unblock: "free space on the disk with /var/lib/etcd on node {subject}, or move the old data to another disk; it may be the only copy of some writes", DegradedAfter: 5 * time.Minute},
+	{Reason: EtcdDoesNotStart, Rule: R12_7, Group: "Hosts",
+		Message: "etcd does not start on node {subject}: {other}",
+		Unblock: "correct what the host reports; see `oc logs -n openshift-etcd etcd-{subject} -c etcd`", DegradedAfter: 30 * time.Minute},
 	{Reason: HookInPlace, Rule: R4_1, Group: "Hooks",
 		Message: "Machine {subject} carries the hook",
 		Unblock: "nothing"},

@@ -30,7 +30,9 @@ type observation struct {
 func (o *Observer) Observe(ctx context.Context) observe.Observation {
 	l := observation{Observer: o, began: o.Clock.Now(), configs: o.configs}
 	// The caches are read after etcd, which may take seconds, so that they are the newer part.
+	hosts := o.askHosts(ctx)
 	l.readEtcd(ctx)
+	l.Etcd.Hosts = hosts()
 	l.readCaches()
 	l.readBeyondCaches(ctx)
 	o.configs = l.configs

@@ -17,14 +17,15 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
-// Config is what an Observer is made from. All but OperatorVersion, GuardOutdated and Memory must be
-// set.
+// Config is what an Observer is made from. All but AskHost, OperatorVersion, GuardOutdated and Memory must be set.
 type Config struct {
 	Kubernetes        kubernetes.Interface
 	OpenShiftConfig   configclient.Interface
 	OpenShiftOperator operatorclient.Interface
 	OpenShiftMachine  machineclient.Interface
 	Etcd              *etcdclient.Client
+	// AskHost asks a host why its etcd is down, and how much room its disk has. Nil: no host is asked.
+	AskHost AskHost
 	// Clock also counts how long something was observed, so it should have a monotonic reading, as clock.RealClock has.
 	Clock clock.Clock
 	// OperatorVersion is the version that the operator ships, which ClusterOperator etcd must report (rule R7.5); empty

@@ -9,6 +9,7 @@ import (
 	operatorv1 "github.com/openshift/api/operator/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -65,6 +66,16 @@ func memberConditions(s *facts.Snapshot, due []reason.Finding) []operatorv1.Oper
 			sick = append(sick, pass.Line{Reason: unhealthy, Text: phrase(m)})
 		case !m.Started:
 			moving = append(moving, pass.Line{Reason: notStarted, Text: phrase(m)})
+		}
+	}
+	for _, node := range view.SortedNodes {
+		cause := membership.Cause(view, node)
+		switch {
+		case cause.Reason == "":
+		case slices.ContainsFunc(view.SortedMembers, func(m *facts.HostedMember) bool { return m.Node == node && m.CountsAs() == facts.Unhealthy }):
+			sick = append(sick, pass.Say(cause)...)
+		default:
+			moving = append(moving, pass.Say(cause)...)
 		}
 	}
 	for _, f := range due {

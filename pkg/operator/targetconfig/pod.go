@@ -91,6 +91,9 @@ func (s Settings) fill(container map[string]any) {
 	if container["name"] == "etcd-backup" && s.TryEvery != 0 {
 		container["args"] = []any{"--try-every=" + s.TryEvery.String()}
 	}
+	if container["name"] == "etcd-readyz" && s.RequireClientCert {
+		container["args"] = append(container["args"].([]any), "--require-client-cert")
+	}
 	if container["name"] != etcdContainer {
 		return
 	}

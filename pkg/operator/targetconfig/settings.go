@@ -32,6 +32,8 @@ type Settings struct {
 	CipherSuites  []string
 	// TryEvery is the time between two trial restores; zero if nobody has set one.
 	TryEvery time.Duration
+	// RequireClientCert: port 9980 asks for a client certificate on all routes but the probes (rule R12.8).
+	RequireClientCert bool
 }
 
 type variable struct{ name, value string }
@@ -56,6 +58,8 @@ const (
 	defaultQuota = 8
 	// tryEvery is an annotation of the etcd resource, whose spec has no field for it.
 	tryEvery = "etcd.openshift.io/trial-restore-every"
+	// requireClientCert is another one.
+	requireClientCert = "etcd.openshift.io/require-client-certificate"
 )
 
 // errUnread says that a revision must wait for a fact (rule R13.1).
@@ -90,6 +94,11 @@ func settingsFrom(o *observe.Objects, image string) (Settings, error) {
 		if s.TryEvery, err = time.ParseDuration(text); err != nil || s.TryEvery < backup.Every || s.TryEvery > backup.TryAtLeastEvery {
 			return Settings{}, fmt.Errorf("annotation %s of the etcd resource is %q: set it to a time from %.0fh to %.0fh, or remove it",
 				tryEvery, text, backup.Every.Hours(), backup.TryAtLeastEvery.Hours())
+		}
+	}
+	if text, set := o.Etcd.Value.Annotations[requireClientCert]; set {
+		if s.RequireClientCert = text == "true"; text != "true" && text != "false" {
+			return Settings{}, fmt.Errorf(`annotation %s of the etcd resource is %q: set it to "true" or "false", or remove it`, requireClientCert, text)
 		}
 	}
 	s.MinTLSVersion, s.CipherSuites, err = security(spec)

@@ -351,6 +351,8 @@ func etcdPod(n *facts.Node) object {
 		etcd := object{"name": "etcd", "ready": n.Etcd.ContainerReady.Holds(), "state": state}
 		if n.Etcd.LostData != 0 {
 			etcd["lastState"] = object{"terminated": object{"message": facts.SayLostData(n.Etcd.LostData, n.Etcd.DataDamaged)}}
+		} else if n.Etcd.Cause != "" {
+			etcd["lastState"] = object{"terminated": object{"message": facts.NewHostStatus(n.Etcd.Cause, n.Etcd.CauseMessage).TerminationMessage()}}
 		}
 		containers = append(containers, etcd)
 	}

@@ -1,0 +1,61 @@
+package observe
+
+import (
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+)
+
+// Host is the answer of one host on port 9980. A host of an older release has neither Status nor Error.
+type Host struct {
+	Status facts.HostStatus
+	// Error says why there is no answer; it is text for people.
+	Error string
+}
+
+// convertCause records why etcd does not run on a host, from the state of container etcd and from the host's own answer
+// (rule R12.7). A removal rests on the termination message alone: the host exits only after it has retried for a while.
+func convertCause(pod *facts.EtcdPod, container *corev1.ContainerStatus, live facts.HostStatus) {
+	exited := exitStatus(container)
+	status := exited
+	switch {
+	case live.Code == facts.HostDisabled:
+		// An administrator wants this member left alone, whatever its container said before.
+		status, exited = live, facts.HostStatus{}
+	case exited.Code == "", exited.Code == facts.HostStartFailed && live.Code != "":
+		status = live
+	}
+	pod.Cause, pod.CauseMessage = status.Code, status.Message
+	pod.LostData, pod.DataDamaged = exited.LostData()
+}
+
+// exitStatus returns what the host said when the container exited. Once it runs again that may be outdated: an administrator may
+// have mounted the disk.
+func exitStatus(container *corev1.ContainerStatus) facts.HostStatus {
+	for _, state := range []*corev1.ContainerState{&container.State, &container.LastTerminationState} {
+		if state.Terminated != nil && container.State.Running == nil {
+			return facts.ReadTerminationMessage(state.Terminated.Message)
+		}
+	}
+	return facts.HostStatus{}
+}
+
+// convertDisks gives each member what its host reports about the disk (rule R18.1).
+func (c *conversion) convertDisks() {
+	if len(c.Etcd.Hosts) == 0 {
+		return
+	}
+	view := facts.NewView(&c.s)
+	for _, probe := range c.Etcd.Probes {
+		m := view.Member(probe.Member)
+		if m == nil || probe.Status == nil {
+			continue
+		}
+		switch host, asked := c.Etcd.Hosts[m.NodeName]; {
+		case host.Status.FreeBytes != nil:
+			m.Disk = facts.Disk{Reported: true, FreeBytes: *host.Status.FreeBytes, DatabaseUsedBytes: probe.Status.DatabaseUsed}
+		case !asked || host != Host{}:
+			m.Disk.Unreadable = true
+		}
+	}
+}

@@ -1,0 +1,51 @@
+package observe
+
+import (
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+)
+
+func TestWhatAHostSaysNowAndWhatItSaidWhenItExited(t *testing.T) {
+	says := func(code facts.HostCode) facts.HostStatus {
+		status := facts.NewHostStatus(code, "why")
+		status.Member = "b"
+		return status
+	}
+	damaged, released := says(facts.HostDataDamaged).TerminationMessage(), facts.SayLostData(0xb, true)
+	for name, test := range map[string]struct {
+		exited  string
+		running bool
+		live    facts.HostCode
+		want    facts.HostCode
+		lost    facts.MemberID
+	}{
+		"a code":                        {exited: damaged, want: facts.HostDataDamaged, lost: 0xb},
+		"the released sentence":         {exited: released, want: facts.HostDataDamaged, lost: 0xb},
+		"disabled since":                {exited: damaged, live: facts.HostDisabled, want: facts.HostDisabled},
+		"disabled since the sentence":   {exited: released, live: facts.HostDisabled, want: facts.HostDisabled},
+		"it runs again":                 {exited: damaged, running: true},
+		"it still retries":              {running: true, live: facts.HostDataLost, want: facts.HostDataLost},
+		"etcd crashed on a full disk":   {exited: `{"level":"fatal"}`, live: facts.HostDiskFull, want: facts.HostDiskFull},
+		"the disk explains the failure": {exited: says(facts.HostStartFailed).TerminationMessage(), live: facts.HostDiskFull, want: facts.HostDiskFull},
+		"the full disk is the wrong one": {
+			exited: says(facts.HostDataNotMounted).TerminationMessage(), live: facts.HostDiskFull, want: facts.HostDataNotMounted,
+		},
+	} {
+		container := corev1.ContainerStatus{Name: "etcd"}
+		container.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{Message: test.exited}
+		if test.running {
+			container.State.Running = &corev1.ContainerStateRunning{}
+		}
+		pod := corev1.Pod{ObjectMeta: meta("etcd-n", "app=etcd"), Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{container}}}
+		got := convert(Pass{
+			Objects: Objects{Nodes: Listed([]corev1.Node{node("n", "192.0.2.1", "node-role.kubernetes.io/master=")}), Pods: Listed([]corev1.Pod{pod})},
+			Etcd:    Etcd{Hosts: map[facts.NodeName]Host{"n": {Status: says(test.live)}}},
+		}).Nodes[0].Etcd
+		if got.Cause != test.want || got.LostData != test.lost || got.DataDamaged != (test.lost != 0) {
+			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}

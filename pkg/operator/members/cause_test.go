@@ -1,0 +1,34 @@
+package members
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	operatorv1 "github.com/openshift/api/operator/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+)
+
+func TestConditionsSayAtOnceWhyAHostHasNoEtcd(t *testing.T) {
+	says := func(h factstest.Host, code facts.HostCode) factstest.Edit {
+		return factstest.Node(h, func(n *facts.Node) { n.Etcd.Cause, n.Etcd.CauseMessage = code, "the host's words" })
+	}
+	h := newHarness(t, operatorv1.Managed)
+	h.mustSee(factstest.Unhealthy(factstest.B, time.Second), says(factstest.B, facts.HostDisabled),
+		factstest.Waiting(factstest.D), says(factstest.D, facts.HostWaitsForRoom))
+	for name, want := range map[string][]string{
+		"EtcdMembersDegraded":    {"node-b is unhealthy", "etcd is disabled on node node-b", "etcd-host/disabled.json"},
+		"EtcdMembersProgressing": {"node-d is waiting for disk space", "the host's words", "to unblock: free space"},
+	} {
+		for _, text := range want {
+			if c := h.condition(name); c.Status != operatorv1.ConditionTrue || !strings.Contains(c.Message, text) {
+				t.Errorf("no %q in %+v", text, c)
+			}
+		}
+	}
+	if got := h.condition("EtcdMembersDegraded").Reason; got != "UnhealthyMembers" {
+		t.Errorf("the reason is %s", got)
+	}
+}
