@@ -52,6 +52,7 @@ var cases = []contractCase{
 	{name: "a leader cut off from its peers is missed at no call", run: func(s *suite) { s.missed((*suite).cut, true) }},
 	{name: "who does not serve is not attended", run: notAttended},
 	{name: "a cluster knows whose place it has taken", run: replacedClusters},
+	{name: "a cluster knows the last restore that was recorded in it", run: recordedRestore},
 	{name: "a member is defragmented and no other is, but not while it is copied", run: defragmented},
 	{name: "voters hold the same until the data of one are damaged", run: damaged},
 }
@@ -66,6 +67,23 @@ func replacedClusters(s *suite) {
 			got, err := s.client.Replaced(s.Context(), endpoints[1:])
 			if diff := cmp.Diff(step.want, got); err == nil && diff != "" {
 				s.Errorf("unexpected clusters (-want +got):\n%s", diff)
+			}
+			return err
+		})
+	}
+}
+
+func recordedRestore(s *suite) {
+	endpoints, cluster := s.Endpoints(), s.list().ClusterID
+	at := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
+	for _, want := range []*etcdclient.Restore{nil, {Source: "a.db", Time: at}, {Source: "b \"\n.db", Time: at.Add(time.Hour)}} {
+		if want != nil {
+			s.eventually("it is written", func() error { return s.client.RecordRestore(s.Context(), endpoints[0], *want) })
+		}
+		s.eventually("it is read", func() error {
+			got, err := s.client.RestoreOf(s.Context(), endpoints[1:], cluster)
+			if diff := cmp.Diff(want, got); err == nil && diff != "" {
+				s.Errorf("unexpected restore (-want +got):\n%s", diff)
 			}
 			return err
 		})
