@@ -496,6 +496,13 @@
   - function: pkg/operator/targetconfig.controller.restoredCluster
     begin: return "", nil
   breaks: wait until healthyVoters == 3 and revision > 100
+- scenario: restore-progress
+  rule: R17.9
+  about: the usual advice is given while a restored cluster grows back
+  changes:
+  - function: pkg/observe.Etcd.GrowsBack
+    begin: return false
+  breaks: EtcdRestoreProgressing=True
 - scenario: install-single-node
   rule: R8.2
   about: the only voter is never restarted, since no other one is left

@@ -62,6 +62,7 @@ func New(in Input) Explanation {
 		APIVersion: APIVersion, Kind: Kind, Source: in.Source, ObservedAt: timeOrNull(in.Snapshot.ObservedAt), Assumed: orEmpty(in.Assumed),
 		Facts: b.facts(), Quorum: b.quorum, Membership: b.membership(), Machines: b.machines(), Guard: b.guards(), Rollout: b.rollouts(),
 		PodTroubles: b.podTroubles(), Members: b.members(), Refused: b.refused(), Warnings: b.warnings(), Conditions: b.conditions(), Urgent: b.urgent(),
+		Restore: b.restore(),
 	}
 	if in.Snapshot.ClusterID != 0 {
 		e.ClusterID = Text(strconv.FormatUint(in.Snapshot.ClusterID, 16))
@@ -484,11 +485,19 @@ func (b *builder) urgent() []Hold {
 	for _, r := range b.Membership.Refused {
 		found = append(found, r.Finding)
 	}
+	if b.Etcd.GrowsBack() {
+		// The text then has no line for what membership waits for.
+		found = append(found, b.Membership.Finding)
+	}
 	urgent := []Hold{}
 	for _, f := range found {
 		entry, _ := reason.Lookup(f.Reason)
 		hold := Hold{b.finding(f), b.unblock(f)}
-		if entry.DegradedAfter == reason.AtOnce && f != b.Membership.Finding && !b.leaves(f) &&
+		isUrgent := entry.DegradedAfter == reason.AtOnce && f != b.Membership.Finding
+		if b.Etcd.GrowsBack() {
+			isUrgent = !b.explainedByRestore(f)
+		}
+		if isUrgent && !b.leaves(f) &&
 			!slices.ContainsFunc(urgent, func(u Hold) bool { return u == hold }) {
 			urgent = append(urgent, hold)
 		}

@@ -66,6 +66,8 @@ type Explanation struct {
 	Conditions []Condition `json:"conditions"`
 	// Urgent is what no step of the operator mends, besides what membership waits for.
 	Urgent []Hold `json:"urgent"`
+	// Restore is left out unless the cluster was restored and has not had all its members since.
+	Restore *Restore `json:"restore,omitempty"`
 }
 
 // Condition is a condition of the etcd resource.

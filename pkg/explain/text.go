@@ -86,6 +86,11 @@ func (e *Explanation) Text() string {
 	p := &page{}
 	p.heading(e)
 	p.headline(e)
+	if e.growsBack() {
+		p.members(e)
+		p.warnings(e)
+		return p.String()
+	}
 	p.facts(e)
 	p.members(e)
 	p.machines(e)
@@ -104,12 +109,7 @@ func (e *Explanation) Text() string {
 			p.say("  - ", c.Type+" is "+c.Status+": "+strings.ReplaceAll(c.Message, "\n", "; ")+" ["+c.Reason+"]")
 		}
 	}
-	if len(e.Warnings) > 0 {
-		p.section("WARNINGS")
-	}
-	for _, w := range e.Warnings {
-		p.say("  - ", w.Message+" ["+w.Reason+"]")
-	}
+	p.warnings(e)
 	if len(e.Assumed) > 0 {
 		p.section("ASSUMED")
 	}
@@ -117,6 +117,15 @@ func (e *Explanation) Text() string {
 		p.say("  - ", a)
 	}
 	return p.String()
+}
+
+func (p *page) warnings(e *Explanation) {
+	if len(e.Warnings) > 0 {
+		p.section("WARNINGS")
+	}
+	for _, w := range e.Warnings {
+		p.say("  - ", w.Message+" ["+w.Reason+"]")
+	}
 }
 
 // page is text that is written from top to bottom.
@@ -181,6 +190,18 @@ func (p *page) headline(e *Explanation) {
 		p.say("QUORUM   ", q.Finding.String())
 		p.say("         ", remedy(q.Unblock))
 	}
+	p.restore(e)
+	if !e.growsBack() {
+		p.changes(e, label)
+	}
+	for _, u := range e.Urgent {
+		p.say("ALSO     ", u.Finding.String())
+		p.say("         ", remedy(u.Unblock))
+	}
+}
+
+// changes says what the operator changes next, and what members and drains wait for.
+func (p *page) changes(e *Explanation, label string) {
 	m, next := e.Membership, p.nextSteps(e, label)
 	switch {
 	case m.Action == "Wait" && m.Reason != string(reason.MembershipAsExpected):
@@ -202,10 +223,6 @@ func (p *page) headline(e *Explanation) {
 			more = fmt.Sprintf(", and for %d more (see drains)", n)
 		}
 		p.say("DRAINS   ", g.Holds[0].Finding.String()+more)
-	}
-	for _, u := range e.Urgent {
-		p.say("ALSO     ", u.Finding.String())
-		p.say("         ", remedy(u.Unblock))
 	}
 }
 

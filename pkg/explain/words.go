@@ -220,6 +220,9 @@ func (b *builder) unstarted(f reason.Finding) bool {
 
 // unblock says what a person can do about a finding, in the order in which it should be tried.
 func (b *builder) unblock(f reason.Finding) string {
+	if b.explainedByRestore(f) {
+		return waitForRestore
+	}
 	if joins := decide.Joining(&b.Membership); joins.Reason != "" && f.Reason == reason.WaitingForReplacementVoter {
 		return b.unblock(joins)
 	}

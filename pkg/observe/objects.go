@@ -87,6 +87,8 @@ type Etcd struct {
 	Probes []Probe
 	// Hosts has an entry for each node that was asked for its status.
 	Hosts map[facts.NodeName]Host
+	// Restore is absent if the cluster has no record of a restore.
+	Restore Object[Restore]
 }
 
 // Probe is what one member reported through its own endpoint.

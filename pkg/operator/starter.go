@@ -43,6 +43,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/installer"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/internal/restored"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/lease"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/members"
 	changes "github.com/openshift/cluster-etcd-operator/pkg/operator/membership"
@@ -119,7 +120,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
 	comparisons := compare.NewMemory(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))
 	loop := pass.NewLoop(pass.LoopConfig{
-		Observer: observer, Clock: cc.Clock, Record: record,
+		Observer: restored.Observer(observer, etcd, c.kube.CoreV1()), Clock: cc.Clock, Record: record,
 		AddFacts: []func(*facts.Snapshot){
 			strips.AddFacts, func(s *facts.Snapshot) { installer.AddFacts(s, operand.SecretLister()) }, defragmentations.AddFacts, comparisons.AddFacts,
 		},
@@ -149,6 +150,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		compare.New(shared, etcd, comparisons),
 		endpoints.New(shared, c.kube.CoreV1()),
 		members.New(shared, c.kube.CoreV1()),
+		restored.New(shared, c.kube.CoreV1()),
 		explanation.New(shared, c.kube.CoreV1()),
 		metrics.NewHistory(shared, c.kube.CoreV1().ConfigMaps(operandNamespace)),
 		backup.New(shared, backup.AskHosts(etcdFiles)),

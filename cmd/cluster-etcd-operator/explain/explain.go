@@ -115,6 +115,9 @@ func fromDirectory(path string) (*explain.Explanation, error) {
 		At: gathered.At, Objects: gathered.Objects, Etcd: gathered.Etcd, OperatorVersion: gathered.OperatorVersion,
 	}, observe.ElapsedMemory())
 	snapshot.VotersAgree = facts.True
+	if restore := gathered.Etcd.Restore.Value; restore != nil {
+		*restore = restore.After(&snapshot)
+	}
 	in := explain.Input{
 		Decisions: decide.About(snapshot), Objects: gathered.Objects, Etcd: gathered.Etcd, Source: explain.SourceDirectory, Assumed: assumed,
 		Faults: faults, Unread: gathered.Unread, Budgets: gathered.Budgets,

@@ -59,6 +59,7 @@ const (
 	R17_1 Rule = "R17.1"
 	R17_4 Rule = "R17.4"
 	R17_5 Rule = "R17.5"
+	R17_9 Rule = "R17.9"
 	R18_1 Rule = "R18.1"
 	R18_2 Rule = "R18.2"
 	R18_3 Rule = "R18.3"
@@ -325,6 +326,8 @@ const (
 	RestoreWaitsForHost   Reason = "RestoreWaitsForHost"
 	RestoreWaitsForSilent Reason = "RestoreWaitsForSilent"
 	RestoreWaitsForRoom   Reason = "RestoreWaitsForRoom"
+	RestoreInProgress     Reason = "RestoreInProgress"
+	RestoreStalled        Reason = "RestoreStalled"
 	QuorumNotLost         Reason = "QuorumNotLost"
 	LaterDataElsewhere    Reason = "LaterDataElsewhere"
 )
@@ -966,6 +969,12 @@ var Entries = []Entry{
 	{Reason: RestoreWaitsForRoom, Rule: R17_1, Group: "Restores",
 		Message: "the disk with etcd's data has {have} MiB free, and a restore takes {need}",
 		Unblock: "free space in /var/lib/etcd; folders before-restore-TIME and member-removed-archive-TIME there have old data"},
+	{Reason: RestoreInProgress, Rule: R17_9, Group: "Restores",
+		Message: "restored from {subject}; {have} of {need} members are back",
+		Unblock: "nothing"},
+	{Reason: RestoreStalled, Rule: R17_9, Group: "Restores",
+		Message: "restored from {subject}; {have} of {need} members are back, and none has joined for 10 minutes",
+		Unblock: "see condition ClusterMemberControllerProgressing, or run cluster-etcd-operator explain"},
 	{Reason: QuorumNotLost, Rule: R17_5, Group: "Restores",
 		Message: "the cluster has quorum, so it needs no restore",
 		Unblock: "delete the Machine of a member that is lost; the operator replaces it"},

@@ -96,6 +96,12 @@ func Read(name string) (*Gathered, error) {
 	result.Objects = g.objects()
 	result.Etcd = g.etcd()
 	result.ConfigMaps = decode[corev1.ConfigMap](g, "ConfigMap etcd-endpoints")
+	for i := range result.ConfigMaps {
+		configMap := &result.ConfigMaps[i]
+		if r, ok := observe.StoredRestore(configMap, result.Etcd.ClusterID); ok && configMap.Name == observe.RestoreConfigMap {
+			result.Etcd.Restore = observe.Found(&r)
+		}
+	}
 	if version := result.Objects.ClusterVersion; version.Exists.Holds() {
 		result.OperatorVersion = version.Value.Status.Desired.Version
 	}

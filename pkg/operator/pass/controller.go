@@ -12,6 +12,8 @@ import (
 	"github.com/openshift/library-go/pkg/controller/factory"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	"k8s.io/klog/v2"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 // Controller is one function of a pass. New does the rest, which is the same for all controllers.
@@ -160,6 +162,11 @@ func (r *runner) conclude(ctx context.Context, p *Pass, result Result) {
 	}
 	r.progress = result.Progress
 	progress := slices.DeleteFunc(slices.Clone(r.progress), func(l Line) bool { return l.has() && slices.Contains(degraded, l) })
+	if p.Etcd.GrowsBack() {
+		// Deadlines go on counting, so that advice which is due shows as soon as the restore stalls (rule R17.9).
+		degraded = slices.DeleteFunc(degraded, func(l Line) bool { return l.has() && !reason.ShownDuringRestore(l.About.Reason) })
+		progress = slices.DeleteFunc(progress, func(l Line) bool { return !reason.ShownDuringRestore(l.About.Reason) })
+	}
 	r.conditions = r.Conditions(p, append(SayErrors(failures...), degraded...), progress)
 	for i, c := range r.conditions {
 		if before := v1helpers.FindOperatorCondition(r.written, c.Type); before != nil && SayTheSame(before.Message, c.Message) {
