@@ -79,6 +79,7 @@ var (
 		reason.DrainsWaitForBudget:           {"Pod"},
 		reason.WaitingForSpareVoter:          healthFiles,
 		reason.WaitingForAllVoters:           healthFiles,
+		reason.InstallWaitsForGrowth:         {"Etcd", "ControlPlaneMachineSet"},
 		reason.WaitingForOtherVoters:         {healthFile, alarmFile, "Pod"},
 		reason.InstallWaitsForVoter:          {healthFile, alarmFile, "Pod"},
 		reason.InstallWaitsForNode:           {"Node"},

@@ -123,6 +123,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		Observer: restored.Observer(observer, etcd, c.kube.CoreV1()), Clock: cc.Clock, Record: record,
 		AddFacts: []func(*facts.Snapshot){
 			strips.AddFacts, func(s *facts.Snapshot) { installer.AddFacts(s, operand.SecretLister()) }, defragmentations.AddFacts, comparisons.AddFacts,
+			new(installer.MissingPods).AddFacts,
 		},
 	})
 	shared := &pass.Operator{

@@ -147,7 +147,7 @@ func upToTwoMembers() family {
 // an install is in flight turns with the number of the choice. The member list is decided in all of them. A core that reads
 // less decides once for those that differ only in what it does not read, which worlds of up to two members show it does
 // not: hooks read neither rollout nor desired, guards no rollout but the install that drains are held back for, revisions
-// no desired.
+// no desired without the unsafe override.
 func threeMembers() family {
 	kinds, alike := allHosts()
 	all := len(kinds)

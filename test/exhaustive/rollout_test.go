@@ -42,6 +42,12 @@ func (t *tally) hostsNobody(w *world, j int) bool {
 // needsAll: the two-node topology before hand-over, and the unsafe override (rule R8.2).
 func needsAll(w *world) bool { return w.topology == facts.DualReplica || w.unsafeNonHA }
 
+// growsBack: under the unsafe override an installed cluster has one voter or two, and is not known to be meant to (rule R8.2).
+func growsBack(w *world, t *tally) bool {
+	return w.unsafeNonHA && w.topology != facts.DualReplica && w.bootstrapComplete != no && t.voters < 3 &&
+		(w.desired == 0 || t.voters < w.desired)
+}
+
 // needsInstall: rule R13.4, the node of host j does not run the latest revision, or nothing although it could.
 func needsInstall(w *world, t *tally, j int) bool {
 	h := &w.hosts[j]
@@ -120,7 +126,7 @@ func answerFor(w *world, t *tally, j int) rollout.Answer {
 	switch {
 	case w.isDown(i) && isWitnessed(w, t, i):
 		enough = true
-	case other((*host).restarts):
+	case other((*host).restarts), growsBack(w, t):
 	case needsAll(w):
 		enough = t.wellVoters == t.voters
 	default:
@@ -237,7 +243,7 @@ func (c *checker) installInvariants(w *world, t *tally, j int) {
 	}
 	switch {
 	case h.health == unhealthy && isWitnessed(w, t, j):
-	case needsAll(w):
+	case needsAll(w) && !growsBack(w, t):
 		if t.wellVoters < t.voters {
 			c.fail("I11", "%s is restarted and not all voters are healthy", w.label(j))
 		}

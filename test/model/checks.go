@@ -270,7 +270,8 @@ func (e *examiner) permits(d *decisions, i int) bool {
 
 // checkInstall keeps I11 and I15.
 func (e *examiner) checkInstall(s *state, t *truth, i int) string {
-	if s.slots[i].member != voter || t.connected&bit(i) == 0 || !e.spares() {
+	growsBack := e.unsafe && t.voters < min(e.desired, 3)
+	if s.slots[i].member != voter || t.connected&bit(i) == 0 || !e.spares() && !growsBack {
 		return ""
 	}
 	others := t.connected &^ e.going(s) &^ e.unheld(s) &^ bit(i)

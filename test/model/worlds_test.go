@@ -190,6 +190,7 @@ func defaultWorlds() []*world {
 		of(2, 2, "two nodes", 3, faults{deletion: 1, upkeep: 1, revisionWish: 1, blinding: 1}, topology(facts.DualReplica), blind(blindToExternalEtcd), prompt),
 		of(3, 3, "an arbiter", 4, faults{deletion: 1, upkeep: 1}, topology(facts.HighlyAvailableArbiter), prompt),
 		of(3, 3, "the unsafe override", 3, faults{upkeep: 1, revisionWish: 1}, unsafe),
+		of(1, 3, "one voter grows to three under the unsafe override", 3, faults{revisionWish: 1}, unsafe),
 		of(3, 3, "without a Machine API", 4, faults{hostDeath: 1, upkeep: 1, revisionWish: 1, lostNode: 1}, byHand, prompt),
 	}
 }

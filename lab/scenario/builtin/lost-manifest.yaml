@@ -1,5 +1,5 @@
 name: lost-manifest
-about: The manifest of etcd's pod is deleted on one host; the operator installs the same revision there again, and touches no other member.
+about: The manifest of etcd's pod is deleted on one host; the operator leaves it alone for two minutes and says so, then installs the same revision there again, and touches no other member.
 control-planes: 3
 victims: [poor]
 load: {clients: 6, writes: 240}
@@ -17,6 +17,12 @@ steps:
 - wait:
     until: not member("$poor").healthy
     within: 1m
+- expect:
+    condition: {type: InstallerControllerProgressing, status: "True", reason: ManifestMovedAway, contains: $poor}
+    within: 1m
+- hold:
+    that: not member("$poor").healthy and all(revisions, .target == 0)
+    for: 90s
 - wait:
     until: healthyVoters == 3 and all(revisions, .current == 1 and .target == 0)
-    within: 3m
+    within: 90s

@@ -270,6 +270,9 @@ type NodeStatus struct {
 	SameEtcd Fact
 	// Unfit: no install can begin there now. The last one failed a moment ago, or the node has no certificates yet.
 	Unfit bool
+	// ManifestHeldUntil is set while the node's etcd pod has been gone for too short a time to reinstall its manifest
+	// (rule R13.4, from the operator's own record).
+	ManifestHeldUntil time.Time `json:",omitzero"`
 }
 
 // InFlight reports whether the node may be on its way to another revision: an install was begun, or is not known not to go on.

@@ -237,6 +237,8 @@ const (
 	SingleReplicaRollout    Reason = "SingleReplicaRollout"
 	WaitingForSpareVoter    Reason = "WaitingForSpareVoter"
 	WaitingForAllVoters     Reason = "WaitingForAllVoters"
+	InstallWaitsForGrowth   Reason = "InstallWaitsForGrowth"
+	ManifestMovedAway       Reason = "ManifestMovedAway"
 	InstallingRevision      Reason = "InstallingRevision"
 	InstallInFlight         Reason = "InstallInFlight"
 	InstallSuperseded       Reason = "InstallSuperseded"
@@ -753,6 +755,14 @@ var Entries = []Entry{
 	{Reason: WaitingForAllVoters, Rule: R8_2, Group: "Rollout",
 		Message: "{have} of {need} voters are healthy and this topology can spare none",
 		Unblock: "bring back every voter", DegradedAfter: 60 * time.Minute},
+	{Reason: InstallWaitsForGrowth, Rule: R8_2, Group: "Rollout",
+		Message: "etcd on node {subject} is not restarted until more members have joined: with {have} voting, a restart would lose quorum",
+		Unblock: "let the other control-plane nodes join; if the cluster is meant to stay this small, " +
+			"set controlPlane.replicas to {have} in spec.unsupportedConfigOverrides of the etcd resource", DegradedAfter: 60 * time.Minute},
+	{Reason: ManifestMovedAway, Rule: R8_2, Group: "Rollout",
+		Message: "the etcd pod on node {subject} is gone; in case an administrator moved its manifest, the operator does not reinstall it before {other}",
+		Unblock: "wait, or run on that node: cp /etc/kubernetes/static-pod-resources/etcd-pod-{have}/configmaps/etcd-pod/pod.yaml " +
+			"/etc/kubernetes/manifests/etcd-pod.yaml; to keep etcd stopped for longer, run disable-etcd.sh there"},
 	{Reason: InstallingRevision, Rule: R8_2, Group: "Rollout",
 		Message: "node {subject} takes revision {have} next",
 		Unblock: "nothing"},

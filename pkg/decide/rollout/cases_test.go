@@ -812,8 +812,8 @@ var topologyCases = []testCase{
 		step:    closes(b),
 	},
 	{
-		name:    "R8.2 the unsafe override asks all voters, and no quorum without the node",
-		world:   edits(gone(c), latest(2), fact(func(s *facts.Snapshot) { s.UnsafeNonHA = true })),
+		name:    "R8.2 in a cluster of two the unsafe override asks all voters, and no quorum without the node",
+		world:   edits(gone(c), world.Desired(2), latest(2), fact(func(s *facts.Snapshot) { s.UnsafeNonHA = true })),
 		create:  allowed(reason.RevisionRepairs),
 		install: permits(allowedOn(a, reason.OthersKeepQuorum), allowedOn(b, reason.OthersKeepQuorum)),
 		stable:  facts.False,

@@ -3,6 +3,7 @@ package rollout
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
@@ -134,6 +135,14 @@ func (p *draft) singleReplica() bool { return p.Topology == facts.SingleReplica 
 // healthy and nothing else in flight (rule R8.2).
 func (p *draft) needsAll() bool { return p.Topology == facts.DualReplica || p.UnsafeNonHA }
 
+// growsBack: the cluster has too few voters to spare one, and is meant to have more, as after a restore. OpenShift's recovery
+// procedures set the unsafe override at that very time, so it must not allow a restart then (rule R8.2). A cluster that is
+// still being installed has nothing to grow back to.
+func (p *draft) growsBack() bool {
+	return p.UnsafeNonHA && p.Topology != facts.DualReplica && !p.BootstrapComplete.Fails() &&
+		p.Voters-1 < facts.Quorum(p.Voters) && (!p.Desired.Known() || p.Voters < p.Desired.Replicas)
+}
+
 func (p *draft) judgeCreate() Permission {
 	switch {
 	case p.singleReplica():
@@ -225,6 +234,11 @@ func (p *draft) judgeInstall(n *revisionNode) NodePermission {
 		return yes(reason.NodeHostsNoVoter)
 	case !n.hostsVoter.Holds():
 		return no(reason.HostedVoterUnknown, "")
+	case n.Target == 0 && !n.ManifestHeldUntil.IsZero():
+		// An administrator may be about to move the data directory too (rule R13.4).
+		verdict := no(reason.ManifestMovedAway, n.ManifestHeldUntil.UTC().Format(time.RFC3339))
+		verdict.Have = n.Current
+		return verdict
 	}
 	if busy := p.otherVoterNode(n.Node, (*revisionNode).installs); busy != "" {
 		return no(reason.WaitingForOtherInstall, string(busy))
@@ -234,6 +248,11 @@ func (p *draft) judgeInstall(n *revisionNode) NodePermission {
 	}
 	if busy := p.otherVoterNode(n.Node, (*revisionNode).restarts); busy != "" {
 		return no(reason.WaitingForOtherInstall, string(busy))
+	}
+	if p.growsBack() {
+		verdict := no(reason.InstallWaitsForGrowth, "")
+		verdict.Have = p.Voters
+		return verdict
 	}
 	if p.needsAll() {
 		if p.HealthyVoters < p.Voters {

@@ -77,6 +77,11 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	}
 	r.Progress = append(r.Findings, c.lines(p, &first)...)
 	r.Next = first.next
+	for _, s := range p.Snapshot.NodeStatuses {
+		if !s.ManifestHeldUntil.IsZero() {
+			passBy(&r, s.ManifestHeldUntil)
+		}
+	}
 	if !isDone(&p.Objects.Etcd.Value.Status.StaticPodOperatorStatus, &first) {
 		err := c.confirmAndCarryOut(ctx, p, &first, now)
 		if err == nil {

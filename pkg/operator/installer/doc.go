@@ -6,6 +6,7 @@
 //	conditions.go  what others read of it
 //	pod.go         the installer pods
 //	files.go       replaces old files that have no revision
+//	missing.go     remembers since when an etcd pod is gone
 //	evidence.go    whether a completed pod says what its host has now
 //
 // library-go's installer controller has no question before it restarts a node. This one writes the same statuses,

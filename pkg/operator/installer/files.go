@@ -24,6 +24,9 @@ const (
 	appFiles = "etcd-host-files"
 	// retryFiles is how long a failure is left for people to read before the next attempt.
 	retryFiles = time.Minute
+	// restoredCAs is a ConfigMap that a restore leaves until the bundles trust the CAs of both the backup and the hosts. The
+	// restored certificates must not reach a host before that.
+	restoredCAs = "etcd-restored-cas"
 )
 
 // refresh brings what has no revision to a host whose copy is old (rule R13.10): leaf certificates, CAs for the next start,
@@ -31,6 +34,9 @@ const (
 // what the host has, if it is evidence. One host comes after the other, and etcd goes on running meanwhile.
 func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) {
 	c.noteMemberList(p, r)
+	if _, err := c.ConfigMaps.ConfigMaps(namespace).Get(restoredCAs); err == nil {
+		return
+	}
 	pods, err := c.AllPods.Pods(namespace).List(labels.Everything())
 	if err != nil {
 		r.Fail(fmt.Errorf("list pods: %w", err))
