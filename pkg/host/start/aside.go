@@ -1,43 +1,101 @@
 package start
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"syscall"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
-// aside is the beginning of the name of each folder with the data of a removed member. The operator that OpenShift ships
-// today uses the same.
-const aside = "member-removed-archive-"
+const (
+	// aside begins the name of each directory with the data of a removed member. The stock operator uses the same.
+	aside = "member-removed-archive-"
+	// BeforeRestore begins the name of each data directory that a restore on this host has replaced.
+	BeforeRestore = "before-restore-"
+)
 
-// setAside renames the data in a data directory, and then deletes what was set aside before. If the disk has no room for as
-// much again, it deletes the new copy too: the cluster has the data, and a full disk would stop the new member.
-func setAside(directory string, now time.Time, log io.Writer) error {
-	older, err := filepath.Glob(filepath.Join(directory, aside+"*"))
-	if err != nil {
-		return fmt.Errorf("list data that were set aside: %w", err)
+// Archive is old data that a host keeps in etcd's data directory.
+type Archive struct {
+	// Directory is the archive, and Member the directory in it that has snap and wal.
+	Directory, Member string
+	// Cluster is the id of the cluster that wrote the data; 0 if it cannot be read.
+	Cluster uint64
+	// Restore: a restore on this host made the archive.
+	Restore bool
+	// at is the time in the name.
+	at string
+}
+
+// ReadArchive describes a directory with old data.
+func ReadArchive(directory string) Archive {
+	a := Archive{Directory: directory, Member: directory}
+	name := filepath.Base(directory)
+	if a.at, a.Restore = strings.CutPrefix(name, BeforeRestore); !a.Restore {
+		a.at = strings.TrimPrefix(name, aside)
 	}
-	kept := filepath.Join(directory, aside+now.UTC().Format("2006-01-02_150405.000"))
+	if inner := filepath.Join(directory, memberFolder); files.Exists(inner) {
+		a.Member = inner
+	}
+	// Glob fails only for a malformed pattern.
+	logs, _ := fs.Glob(os.DirFS(a.Member), "wal/*.wal")
+	for _, log := range slices.Backward(logs) {
+		if ids, err := wal.IDs(filepath.Join(a.Member, log)); err == nil && ids.ClusterID != 0 {
+			a.Cluster = ids.ClusterID
+			break
+		}
+	}
+	return a
+}
+
+// Archives returns the old data in a data directory, the oldest first.
+func Archives(directory string) (all []Archive) {
+	entries, _ := os.ReadDir(directory)
+	for _, e := range entries {
+		if e.IsDir() && (strings.HasPrefix(e.Name(), aside) || strings.HasPrefix(e.Name(), BeforeRestore)) {
+			all = append(all, ReadArchive(filepath.Join(directory, e.Name())))
+		}
+	}
+	slices.SortFunc(all, func(a, b Archive) int { return cmp.Compare(a.at, b.at) })
+	return all
+}
+
+// Superseded reports whether an older archive may be deleted when the data in s is set aside (invariant I14). Two other
+// copies must exist: its cluster has quorum right now, and this host keeps later, undamaged data of that cluster. The
+// quorum alone is not enough, because a restore removes members just before it replaces their cluster.
+func Superseded(older Archive, s Situation) bool {
+	return !older.Restore && s.List != nil && older.Cluster == s.List.ClusterID &&
+		s.Data.Condition == Readable && s.Data.Cluster == older.Cluster
+}
+
+// setAside renames the data in a data directory, and then deletes the archives that it supersedes.
+func setAside(directory string, s Situation, now time.Time, log io.Writer) error {
+	older := Archives(directory)
+	var kept string
+	// A clock that jumps back may give a name twice.
+	for at := now.UTC(); kept == "" || files.Exists(kept); at = at.Add(time.Millisecond) {
+		kept = filepath.Join(directory, aside+at.Format("2006-01-02_150405.000"))
+	}
 	if err := os.Rename(filepath.Join(directory, memberFolder), kept); err != nil {
 		return fmt.Errorf("set data aside: %w", err)
 	}
 	fmt.Fprintf(log, "the log and the database of the former member are in %s\n", kept)
-	for _, folder := range older {
-		if err := os.RemoveAll(folder); err != nil {
-			return fmt.Errorf("delete data that were set aside before: %w", err)
+	for _, archive := range older {
+		if !Superseded(archive, s) {
+			continue
 		}
-	}
-	if enough, err := hasRoomFor(kept); err != nil || enough {
-		return err
-	}
-	fmt.Fprintf(log, "%s is deleted: it leaves no room for the data of the new member\n", kept)
-	if err := os.RemoveAll(kept); err != nil {
-		return fmt.Errorf("delete data that leave no room for new ones: %w", err)
+		if err := os.RemoveAll(archive.Directory); err != nil {
+			return fmt.Errorf("delete data that was set aside before: %w", err)
+		}
 	}
 	return nil
 }
@@ -49,12 +107,12 @@ const emptyDatabase = 256 << 10
 // empty one: etcd gets data only once it has a log. Any other may be the only copy, and is set aside (invariant I14).
 func clearForJoin(directory string, now time.Time, log io.Writer) error {
 	rest := filepath.Join(directory, memberFolder)
-	size, err := sizeOf(filepath.Join(rest, "snap"))
+	size, err := SizeOf(filepath.Join(rest, "snap"))
 	if err != nil {
 		return err
 	}
 	if size > emptyDatabase {
-		return setAside(directory, now, log)
+		return setAside(directory, Situation{}, now, log)
 	}
 	if err := os.RemoveAll(rest); err != nil {
 		return fmt.Errorf("remove the rest of a first start: %w", err)
@@ -62,18 +120,8 @@ func clearForJoin(directory string, now time.Time, log io.Writer) error {
 	return nil
 }
 
-// hasRoomFor reports whether the disk has as much free space as a folder takes.
-func hasRoomFor(folder string) (bool, error) {
-	var disk syscall.Statfs_t
-	if err := syscall.Statfs(folder, &disk); err != nil {
-		return false, fmt.Errorf("read free space: %w", err)
-	}
-	size, err := sizeOf(folder)
-	return int64(disk.Bavail)*disk.Bsize >= size, err
-}
-
-// sizeOf returns what a folder takes on the disk; 0 if it is not there. etcd makes files longer than what it writes to them.
-func sizeOf(folder string) (size int64, err error) {
+// SizeOf returns what a directory takes on the disk; 0 if it is not there. etcd makes files longer than what it writes to them.
+func SizeOf(folder string) (size int64, err error) {
 	err = filepath.WalkDir(folder, func(path string, _ fs.DirEntry, err error) error {
 		var info syscall.Stat_t
 		if err == nil {

@@ -3,6 +3,7 @@ package start
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -61,9 +62,14 @@ type Situation struct {
 	Cluster uint64
 	// Replaced: the cluster that answers has taken the place of the one that the data are of.
 	Replaced bool
-	// Later and Silent are other hosts, if no endpoint gave a list and this host was away for long: one that has later data of another
-	// cluster, and one that does not answer.
+	// Later, Silent and Until are the answer of the Fence, if no endpoint gave a list: hosts that have later data of
+	// another cluster, hosts that do not answer, and when the wait for those ends.
 	Later, Silent string
+	Until         time.Time
+	// Alone: this is the only member, and it ran a moment ago.
+	Alone bool
+	// Free is the space on the data disk, and Need what a new member takes. Both are 0 unless old data is kept there.
+	Free, Need int64
 	// Disabled: a person does not want etcd to start with these data.
 	Disabled bool
 	// ClusterDisabled: etcd is disabled for the cluster that answers. That is known even if the data is lost or unreadable.
@@ -102,7 +108,9 @@ func Decide(s Situation) Decision {
 	case s.List == nil && s.Data.Condition == Readable && s.Later != "":
 		return Decision{Wait, facts.HostWaitsForLaterCluster, fmt.Sprintf("%s has later data, of another cluster than %x; etcd waits for a member of that cluster; if that one has lost quorum for good, run quorum-restore.sh on %[1]s", s.Later, s.Data.Cluster)}
 	case s.List == nil && s.Data.Condition == Readable && s.Silent != "":
-		return Decision{Wait, facts.HostWaitsForSilentHosts, fmt.Sprintf("etcd was away for more than %s, and a backup may have been restored on %s; if no host reports that within %[1]s, etcd starts on its data", doubt, s.Silent)}
+		return Decision{Wait, facts.HostWaitsForSilentHosts, fmt.Sprintf("etcd was down for more than %.0f minutes, and a backup may have been restored on %s; "+
+			"etcd waits for an answer until %s. If nothing was restored there, `sudo start-etcd-now.sh` on this host starts etcd at once",
+			doubt.Minutes(), s.Silent, s.Until.UTC().Format(time.RFC3339))}
 	case s.List == nil && s.Data.Condition == Readable:
 		return Decision{StartOnData, facts.HostStarting, "no endpoint gives a member list; etcd starts on its data"}
 	case s.List == nil && s.Data.Condition == Damaged:
@@ -149,6 +157,9 @@ func (s Situation) withoutData() Decision {
 		return Decision{Report, code, facts.SayLostData(s.List.Members[i].ID, s.Data.Condition == Damaged) + "; the operator removes it, so that it can join again"}
 	case s.Data.Condition == Damaged:
 		return Decision{SetAside, facts.HostStarting, "the data cannot be read, and no member that has started is listed for this host; they are set aside"}
+	case s.Free < s.Need:
+		return Decision{Wait, facts.HostWaitsForRoom, fmt.Sprintf("the data disk has %d MiB free, and a new member needs %d MiB; "+
+			"move the %s* and %s* directories to another disk (they may hold the only copy of some writes)", s.Free>>20, s.Need>>20+1, aside, BeforeRestore)}
 	case i >= 0:
 		return Decision{Join, facts.HostStarting, fmt.Sprintf("etcd joins as member %s", s.List.Members[i].ID)}
 	default:

@@ -6,10 +6,10 @@
 //	data.go      whose data are in the data directory
 //	host.go      what the host remembers
 //	damage.go    whether etcd ended since its data are damaged
-//	others.go    whether a backup may have been restored on another host
+//	fence.go     whether a backup may have been restored on another host; others.go asks the hosts
 //	restored.go  takes restored data, and keeps disabled ones from starting
-//	aside.go     sets the data of a removed member aside
-//	space.go     lets etcd defragment its database first
+//	aside.go     sets old data aside, and says which archives may be deleted
+//	space.go     whether there is room to join, and to defragment the database first
 //	probes.go    answers the probes of the pod with the reason for a wait
 //	status.go    tells the operator that reason by a code
 //	run.go       repeats the decision until etcd can start, and starts it once its ports are free

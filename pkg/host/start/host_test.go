@@ -165,10 +165,10 @@ func TestEtcdRunsBeforeOthers(t *testing.T) {
 func TestADatabaseWithoutALogIsKeptUnlessItIsEmpty(t *testing.T) {
 	data := strings.Repeat("data", emptyDatabase/4+1)
 	for name, test := range map[string]struct{ setAside, there, want string }{
-		"the rest of a first start":                             {"", "empty", ""},
-		"the rest of a first start replaces no data":            {data, "empty", data},
-		"data whose log is lost":                                {"", data, data},
-		"data whose log is lost are newer than those set aside": {"older" + data, data, data},
+		"the rest of a first start":                     {"", "empty", ""},
+		"the rest of a first start replaces no data":    {data, "empty", data},
+		"data whose log is lost":                        {"", data, data},
+		"data whose log is lost replaces no older data": {"older" + data, data, "older" + data + data},
 	} {
 		directory := t.TempDir()
 		leave := func(content string) {
@@ -182,7 +182,7 @@ func TestADatabaseWithoutALogIsKeptUnlessItIsEmpty(t *testing.T) {
 		now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 		if test.setAside != "" {
 			leave(test.setAside)
-			if err := setAside(directory, now, t.Output()); err != nil {
+			if err := setAside(directory, Situation{}, now, t.Output()); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -2,11 +2,10 @@ package start
 
 import (
 	"context"
+	"errors"
 	"net/url"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -16,65 +15,99 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
-// doubt is how long etcd must be away before a backup may have been restored elsewhere, and how long silent hosts are waited for.
-const doubt = 5 * time.Minute
+const (
+	// waitFile and releaseFile are beside ClusterFile, and each has a wait.
+	waitFile    = "wait.json"
+	releaseFile = "start-now.json"
 
-// reported is a host's last answer and its time. If the host has never answered, at is when it was first asked.
-type reported struct {
-	Revision
-	at time.Time
+	// rebootLimit is how long a host may be off in the middle of a wait. After that the wait begins anew.
+	rebootLimit = 15 * time.Minute
+	// restartTimeout is how long an ordinary restart waits for the other hosts' answers.
+	restartTimeout = time.Second
+)
+
+// wait is the state of a wait for other hosts, kept on the disk so that it survives a reboot.
+type wait struct {
+	// LastEntry identifies the wait: as soon as etcd has written to its WAL again, the file is void.
+	LastEntry time.Time           `json:"lastEntry"`
+	Written   time.Time           `json:"written,omitzero"`
+	Hosts     map[string]reported `json:"hosts,omitempty"`
 }
 
-// askOthers finds out whether etcd may start on these data without a member list. Hosts that were lost when a backup was restored
-// could otherwise come back together and form a quorum of the old cluster (rule R17.1). A host's last answer counts until it gives
-// another: one lost answer must not revive that cluster.
+// reported is a host's last answer and its time. If the host has never answered, At is when it was first asked.
+type reported struct {
+	Revision
+	At time.Time `json:"at"`
+}
+
+// askOthers finds the facts of the Fence, and puts its answer into s. heard has the earlier answers of this process.
 func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard map[string]reported, s *Situation, endpoints []string) {
-	now := c.Now()
+	last := lastEntry(c.DataDirectory)
+	f := Fence{Cluster: s.Data.Cluster, Now: c.Now()}
 	// The last entry seems to be of the future if the clock went back. That proves nothing.
-	if now.Sub(lastEntry(c.DataDirectory)).Abs() < doubt {
-		return
-	}
-	var own Revision
-	_ = files.ReadJSON(filepath.Join(c.DataDirectory, RevisionFile), &own)
-	config, _ := c.TLS.Load()
-	var silent, later []string
-	served := false
-	var mu sync.Mutex
-	var asked sync.WaitGroup
-	for _, endpoint := range endpoints {
-		u, err := url.Parse(endpoint)
-		if err != nil || URL(u.Hostname(), PeerPort) == s.PeerURL {
-			continue
+	f.Away = f.Now.Sub(last).Abs() >= doubt
+	// Each of these files only adds to what is known, so a damaged one counts as missing.
+	var before, release wait
+	_ = files.ReadJSON(filepath.Join(c.DataDirectory, RevisionFile), &f.Record)
+	_ = files.ReadJSON(c.remembered(waitFile), &before)
+	_ = files.ReadJSON(c.remembered(releaseFile), &release)
+	f.Released = !last.IsZero() && release.LastEntry.Equal(last)
+	if off := f.Now.Sub(before.Written); len(heard) == 0 && before.LastEntry.Equal(last) && off >= 0 && off < rebootLimit {
+		for host, answer := range before.Hosts {
+			heard[host] = answer
 		}
+	}
+
+	for _, endpoint := range endpoints {
+		if u, err := url.Parse(endpoint); err == nil && URL(u.Hostname(), PeerPort) != s.PeerURL {
+			f.Others = append(f.Others, Other{Name: u.Hostname()})
+		}
+	}
+	c.ask(ctx, client, &f)
+	for i := range f.Others {
+		o := &f.Others[i]
+		if _, asked := heard[o.Name]; o.Answers || !asked {
+			heard[o.Name] = reported{o.Record, f.Now}
+		}
+		o.Record, o.Heard = heard[o.Name].Revision, heard[o.Name].At
+	}
+	s.Later, s.Silent, s.Until = f.Holds()
+	s.Alone = len(f.Others) == 0 && !f.Away
+	if s.Later != "" || s.Silent != "" {
+		// Without the file, a reboot only makes the wait longer.
+		_ = files.WriteJSON(ctx, c.remembered(waitFile), wait{LastEntry: last, Written: f.Now, Hosts: heard})
+	}
+}
+
+// ask asks all other hosts at once.
+func (c Config) ask(ctx context.Context, client *etcdclient.Client, f *Fence) {
+	if !f.Away {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, restartTimeout)
+		defer cancel()
+	}
+	config, _ := c.TLS.Load()
+	var asked sync.WaitGroup
+	for i := range f.Others {
+		o := &f.Others[i]
+		asked.Go(func() { o.Answers = serve.Ask(ctx, o.Name, "/revision", config, &o.Record) == nil })
 		asked.Go(func() {
-			host, answer := u.Hostname(), reported{at: now}
-			header, _, unserved := client.Status(ctx, endpoint)
-			unreported := serve.Ask(ctx, host, "/revision", config, &answer.Revision)
-			mu.Lock()
-			defer mu.Unlock()
-			if _, asked := heard[host]; unreported == nil {
-				heard[host] = answer
-			} else if !asked {
-				heard[host] = reported{at: now}
-			}
-			last := heard[host]
-			switch {
-			case unserved == nil && header.ClusterID == s.Data.Cluster:
-				served = true
-			case last.ClusterID != s.Data.Cluster && last.MaxRevision > own.MaxRevision:
-				later = append(later, host)
-			case unreported != nil && now.Sub(last.at) < doubt:
-				silent = append(silent, host)
-			}
+			header, _, err := client.Status(ctx, URL(o.Name, ClientPort))
+			o.Serves = err == nil && header.ClusterID == f.Cluster
 		})
 	}
 	asked.Wait()
-	// etcd serves only after it had quorum. A backup is not restored while a member of the old cluster runs.
-	if !served {
-		slices.Sort(silent)
-		slices.Sort(later)
-		s.Silent, s.Later = strings.Join(silent, ", "), strings.Join(later, ", ")
+}
+
+// StartNow ends the present wait of this host for hosts that do not answer. It has no effect on a later wait, nor on a
+// wait for a host that reports a restore.
+func StartNow(ctx context.Context, directory, hostFolder string) error {
+	last := lastEntry(directory)
+	var present wait
+	if err := files.ReadJSON(filepath.Join(hostFolder, waitFile), &present); err == nil && !present.LastEntry.Equal(last) || last.IsZero() {
+		return errors.New("etcd on this host is not waiting for other hosts; `crictl logs` of container etcd shows what it does")
 	}
+	return files.WriteJSON(ctx, filepath.Join(hostFolder, releaseFile), wait{LastEntry: last})
 }
 
 // lastEntry returns when etcd has written to its log last.

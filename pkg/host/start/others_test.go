@@ -3,6 +3,7 @@ package start
 import (
 	"bytes"
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -70,26 +71,112 @@ func TestAHostThatWasAwayWaitsAWhileForOthersThatAreSilent(t *testing.T) {
 	}
 }
 
-// The host of a restore restarts, or one answer of it is lost. The others must not take that for the end of the restored cluster.
-func TestWhatAHostHasReportedCountsWhileItIsSilent(t *testing.T) {
-	const host = "127.1.2.3"
-	now := time.Now()
+// waitingHost has data whose WAL was last written now, and one other host that does not answer.
+func waitingHost(t *testing.T, now *time.Time) (c Config, ask func() Situation) {
+	t.Helper()
+	c = Config{DataDirectory: t.TempDir(), HostFolder: t.TempDir(), Now: func() time.Time { return *now }}
+	if err := os.MkdirAll(filepath.Join(c.DataDirectory, "member", "wal"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	writesEntry(t, c, *now)
 	client := etcdclient.New(etcdclient.Config{})
-	defer client.Close()
-	c := Config{DataDirectory: t.TempDir(), Now: func() time.Time { return now }}
+	t.Cleanup(func() { client.Close() })
+	// Each call is a new process, as after a reboot.
+	return c, func() Situation {
+		s := Situation{Data: Data{Condition: Readable, Cluster: 1, Member: 1}}
+		c.askOthers(t.Context(), client, map[string]reported{}, &s, []string{"https://127.1.2.3:2379"})
+		return s
+	}
+}
+
+func writesEntry(t *testing.T, c Config, at time.Time) {
+	t.Helper()
+	path := filepath.Join(c.DataDirectory, "member", "wal", "0000000000000000-0000000000000000.wal")
+	if err := errors.Join(os.WriteFile(path, nil, 0o600), os.Chtimes(path, at, at)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestTheWaitForASilentHostSurvivesAReboot(t *testing.T) {
+	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	_, ask := waitingHost(t, &now)
+	for _, step := range []struct {
+		what   string
+		passes time.Duration
+		until  string
+	}{
+		{"the power is back", time.Hour, "01:05:00"},
+		{"the host reboots", 3 * time.Minute, "01:05:00"},
+		{"the power fails for another hour", time.Hour, "02:08:00"},
+		{"a slow reboot outlasts the wait", 7 * time.Minute, ""},
+	} {
+		now = now.Add(step.passes)
+		d := Decide(ask())
+		if step.until == "" && d.Step != StartOnData || step.until != "" && !strings.Contains(d.Reason, "until 2026-01-01T"+step.until+"Z") {
+			t.Errorf("%s: got %+v, want a wait until %q", step.what, d, step.until)
+		}
+	}
+}
+
+func TestOneCommandEndsThisWaitAndNoLaterOne(t *testing.T) {
+	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	c, ask := waitingHost(t, &now)
+	if err := StartNow(t.Context(), c.DataDirectory, c.HostFolder); err == nil {
+		t.Error("the command succeeds although nothing waits")
+	}
+	for range 2 {
+		now = now.Add(time.Hour)
+		if d := Decide(ask()); d.Step != Wait || !strings.Contains(d.Reason, "start-etcd-now.sh") {
+			t.Fatalf("before the command: %+v", d)
+		}
+		if err := StartNow(t.Context(), c.DataDirectory, c.HostFolder); err != nil {
+			t.Fatal(err)
+		}
+		if s := ask(); Decide(s).Step != StartOnData || mayDefragment(s) {
+			t.Fatalf("after the command: %+v, defragments: %t", Decide(s), mayDefragment(s))
+		}
+		writesEntry(t, c, now)
+	}
+}
+
+// The host of a restore restarts, and so does this one. Neither must be taken for the end of the restored cluster.
+func TestWhatAHostHasReportedCountsWhileItIsSilent(t *testing.T) {
+	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	c, ask := waitingHost(t, &now)
+	before := wait{LastEntry: now, Written: now.Add(time.Hour), Hosts: map[string]reported{"127.1.2.3": {Revision{ClusterID: 2, MaxRevision: 1}, now}}}
+	if err := files.WriteJSON(t.Context(), c.remembered(waitFile), before); err != nil {
+		t.Fatal(err)
+	}
+	now = now.Add(time.Hour + time.Minute)
+	if s := ask(); s.Later != "127.1.2.3" {
+		t.Errorf("got %+v", s)
+	}
+}
+
+func TestTheFence(t *testing.T) {
+	now := time.Now()
+	old, restored := Revision{ClusterID: 1, MaxRevision: 100}, Revision{ClusterID: 2, MaxRevision: 1e9}
+	later, mute := Other{Name: "a", Record: restored, Answers: true, Heard: now}, Other{Name: "b", Heard: now}
+	gone, serves := Other{Name: "a", Record: restored, Heard: now.Add(-time.Hour)}, Other{Name: "c", Serves: true}
 	for name, test := range map[string]struct {
-		before        map[string]reported
+		fence         Fence
 		later, silent string
 	}{
-		"it has later data of another cluster": {map[string]reported{host: {Revision{ClusterID: 2, MaxRevision: 1}, now.Add(-time.Hour)}}, host, ""},
-		"it had none a moment ago":             {map[string]reported{host: {Revision{ClusterID: 1, MaxRevision: 1}, now.Add(-time.Minute)}}, "", host},
-		"it has been silent for 5 minutes":     {map[string]reported{host: {at: now.Add(-doubt)}}, "", ""},
-		"it is asked for the first time":       {map[string]reported{}, "", host},
+		"a silent host is waited for":                {Fence{Record: old, Away: true, Others: []Other{mute}}, "", "b"},
+		"but not in a restart":                       {Fence{Record: old, Others: []Other{mute}}, "", ""},
+		"nor while a member serves":                  {Fence{Record: old, Away: true, Others: []Other{mute, serves}}, "", ""},
+		"an old member does not disprove a restore":  {Fence{Record: old, Away: true, Others: []Other{later, serves}}, "a", ""},
+		"a restore counts in a restart too":          {Fence{Record: old, Others: []Other{later}}, "a", ""},
+		"and without a record, after a long time":    {Fence{Away: true, Others: []Other{later}}, "a", ""},
+		"the administrator cannot overrule a report": {Fence{Record: old, Away: true, Released: true, Others: []Other{later, mute}}, "a", ""},
+		"but gives up a restored host that is gone":  {Fence{Record: old, Away: true, Released: true, Others: []Other{gone}}, "", ""},
+		"an older cluster holds nobody":              {Fence{Record: old, Others: []Other{{Record: Revision{ClusterID: 2, MaxRevision: 99}, Answers: true}}}, "", ""},
+		"nor does the one that a new member has just left": {
+			Fence{Record: Revision{ClusterID: 2, MaxRevision: 5}, Away: true, Others: []Other{later}}, "", ""},
 	} {
-		s := Situation{Data: Data{Condition: Readable, Cluster: 1, Member: 1}}
-		c.askOthers(t.Context(), client, test.before, &s, []string{"https://" + host + ":2379"})
-		if s.Later != test.later || s.Silent != test.silent {
-			t.Errorf("%s: later data are on %q, and %q is silent", name, s.Later, s.Silent)
+		test.fence.Cluster, test.fence.Now = 1, now
+		if later, silent, _ := test.fence.Holds(); later != test.later || silent != test.silent {
+			t.Errorf("%s: later data is on %q, and %q is silent", name, later, silent)
 		}
 	}
 }

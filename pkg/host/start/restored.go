@@ -16,6 +16,8 @@ const (
 	// has a data directory of its own, RestoredFile, and RevisionFile unless that has been moved to the data directory.
 	RestoredFolder = "restored"
 	RestoredFile   = "restored.json"
+	// LatestFile, beside the data from before a restore, has a Latest.
+	LatestFile = "latest.json"
 
 	// DisabledFile, beside ClusterFile, has the Disabled of a host.
 	DisabledFile = "disabled.json"
@@ -27,6 +29,15 @@ type Restored struct {
 	Cluster Cluster `json:"cluster"`
 	// Former is the name of the folder, in the data directory, that keeps the data from before.
 	Former string `json:"former"`
+	// Latest is kept with the data from before, in LatestFile.
+	Latest Latest `json:"latest,omitzero"`
+}
+
+// Latest names the other host that had reported the highest revision when a restore began. An undo loses writes
+// unless its data reaches that revision.
+type Latest struct {
+	Host     string `json:"host"`
+	Revision int64  `json:"revision"`
 }
 
 // Disabled keeps etcd from starting with the data of one cluster. It has no effect on those of another one.
@@ -63,6 +74,7 @@ func takeRestored(ctx context.Context, directory, hostFolder string) error {
 			func() error { return move(filepath.Join(folder, RevisionFile), filepath.Join(directory, RevisionFile)) },
 			func() error { return files.WriteJSON(ctx, filepath.Join(hostFolder, ClusterFile), r.Cluster) },
 			func() error { return os.MkdirAll(former, 0o700) },
+			func() error { return files.WriteJSON(ctx, filepath.Join(former, LatestFile), r.Latest) },
 			func() error { return move(present, filepath.Join(former, memberFolder)) },
 			func() error { return files.Sync(former) },
 			func() error { return move(fresh, present) },

@@ -74,7 +74,7 @@ func TestRestoredDataAreTakenAlsoIfItLosesPowerAgainAndAgain(t *testing.T) {
 		if err := takeRestored(&interrupted{t.Context(), steps}, t.TempDir(), host); err != nil {
 			t.Errorf("without restored data: %v", err)
 		}
-		if steps++; steps > 12 {
+		if steps++; steps > 16 {
 			return
 		}
 	}

@@ -95,7 +95,7 @@ func (c Config) run(ctx context.Context) error {
 			}
 			rest(ctx)
 		case SetAside:
-			if err := setAside(c.DataDirectory, c.Now(), c.Log); err != nil {
+			if err := setAside(c.DataDirectory, s, c.Now(), c.Log); err != nil {
 				return err
 			}
 		case StartOnData, Join:
@@ -159,6 +159,9 @@ func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard ma
 	switch {
 	case unheard == nil:
 		s.List, s.ClusterDisabled = &list, isDisabledIn(c.HostFolder, list.ClusterID)
+		if s.Data.Condition == Empty {
+			s.Free, s.Need = c.roomToJoin(ctx, client, list)
+		}
 		if s.Data.Condition == Readable && s.Data.Cluster != list.ClusterID {
 			replaced, err := client.Replaced(ctx, cluster.Endpoints)
 			if err != nil {
@@ -234,7 +237,7 @@ func (c Config) start(ctx context.Context, s Situation, d Decision, last started
 		"ETCD_INITIAL_ADVERTISE_PEER_URLS": s.PeerURL,
 		"ETCD_ADVERTISE_CLIENT_URLS":       URL(last.Address, ClientPort),
 	}
-	if threshold := c.defragThreshold(); threshold != "" {
+	if threshold := c.defragThreshold(); threshold != "" && mayDefragment(s) {
 		environment[thresholdName] = threshold
 	}
 	return c.Start(environment)

@@ -1,6 +1,7 @@
 package start
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -9,11 +10,15 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 // thresholdName has etcd defragment its database before it serves, if that frees so many MiB. The member is away anyway, and a
 // cluster of one has no better time.
 const thresholdName = "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES"
+
+// mayDefragment reports whether a start may take the time for it. After a power cut the first quorum must not wait.
+func mayDefragment(s Situation) bool { return s.List != nil || s.Alone }
 
 // defragThreshold returns its value: the share of the database that rule R18.1 names, and at least 45 MiB. It is empty unless the disk has twice
 // the size of the database free. etcd writes a copy to defragment, and does not start if that fails.
@@ -40,4 +45,23 @@ func (c Config) removeUnfinishedCopies() bool {
 		_ = os.Remove(name)
 	}
 	return len(copies) > 0
+}
+
+// newWAL is what etcd allocates for its WAL at the first start: the first file, and the next one.
+const newWAL = 128 << 20
+
+// roomToJoin returns the free space on the data disk, and what a new member takes. Both are 0 if no old data is kept
+// there, since an administrator could move nothing away then.
+func (c Config) roomToJoin(ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList) (free, need int64) {
+	var disk unix.Statfs_t
+	if len(Archives(c.DataDirectory)) == 0 || unix.Statfs(c.DataDirectory, &disk) != nil {
+		return 0, 0
+	}
+	need = newWAL
+	if m := list.Find(list.AnsweredBy); m != nil && len(m.ClientURLs) > 0 {
+		if _, status, err := client.Status(ctx, m.ClientURLs[0]); err == nil {
+			need += status.DatabaseBytes
+		}
+	}
+	return int64(disk.Bavail) * disk.Bsize, need
 }

@@ -1,0 +1,61 @@
+package start
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+)
+
+// I14. The clock stands still, so the names of archives collide too.
+func TestAnArchiveIsDeletedOnlyWhileItsClusterServesAndLaterDataIsKept(t *testing.T) {
+	directory, now := t.TempDir(), time.Now()
+	for _, step := range []struct {
+		what          string
+		data, serving uint64
+		condition     Condition
+		want          string
+	}{
+		{"the member is removed", 1, 1, Readable, "[1]"},
+		{"it is removed again", 1, 1, Readable, "[1]"},
+		{"damaged data replaces nothing", 1, 1, Damaged, "[1 1]"},
+		{"nor does data of a cluster that was replaced", 1, 2, Readable, "[1 1 1]"},
+		{"a second restore removes the member", 2, 2, Readable, "[1 1 1 2]"},
+		{"a third one does not reach the host", 3, 4, Readable, "[1 1 1 2 3]"},
+	} {
+		wal := filepath.Join(directory, "member", "wal")
+		if err := os.MkdirAll(wal, 0o700); err != nil {
+			t.Fatal(err)
+		}
+		head := logHead(t, pb.Metadata{NodeID: 1, ClusterID: step.data})
+		if err := os.WriteFile(filepath.Join(wal, "0000000000000000-0000000000000000.wal"), head, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		s := Situation{Data: Data{Condition: step.condition, Cluster: step.data}, List: &etcdclient.MemberList{ClusterID: step.serving}}
+		if err := setAside(directory, s, now, t.Output()); err != nil {
+			t.Fatal(err)
+		}
+		var kept []uint64
+		for _, a := range Archives(directory) {
+			kept = append(kept, a.Cluster)
+		}
+		if fmt.Sprint(kept) != step.want {
+			t.Errorf("%s: archives of clusters %v are kept, want %s", step.what, kept, step.want)
+		}
+	}
+}
+
+func TestAHostWithoutRoomBesideOldDataWaits(t *testing.T) {
+	for _, list := range []string{"this host is not listed", "this host was added"} {
+		s := Situation{List: lists[list], PeerURL: here, Free: 1 << 20, Need: 2 << 20}
+		if d := Decide(s); d.Step != Wait || d.Code != facts.HostWaitsForRoom {
+			t.Errorf("%s: got %+v", list, d)
+		}
+	}
+}
