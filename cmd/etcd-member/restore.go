@@ -1,7 +1,11 @@
 package main
 
 import (
+	"bufio"
+	"context"
 	"errors"
+	"fmt"
+	"io"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -11,8 +15,10 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/term"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wake"
 )
 
@@ -20,7 +26,7 @@ import (
 const hostFolder = resources + "/etcd-host"
 
 func restoreCommand() *cobra.Command {
-	return restoring(&cobra.Command{
+	return restoring(restore.Config{OneMember: os.Getenv("ETCD_ETCDCTL_RESTORE") != ""}, &cobra.Command{
 		Use:   "restore FOLDER",
 		Short: "Let etcd start again on this host with the newest backup in a folder",
 		Long: `Let etcd start again on this host with the newest backup in a folder. The operator brings back the other members.
@@ -31,7 +37,7 @@ It can be interrupted at any moment and called again.`,
 }
 
 func quorumRestoreCommand() *cobra.Command {
-	return restoring(&cobra.Command{
+	return restoring(restore.Config{}, &cobra.Command{
 		Use:   "quorum-restore",
 		Short: "Let etcd go on alone with the data of this host, after quorum was lost for good",
 		Long: `Let etcd go on alone with the data of this host, after quorum was lost for good. The operator brings back the other members.
@@ -40,9 +46,21 @@ Run it on the host with the latest data. It works like a restore, and can be int
 	})
 }
 
+func undoCommand() *cobra.Command {
+	return restoring(restore.Config{Undo: true}, &cobra.Command{
+		Use:   "undo-restore [DIRECTORY]",
+		Short: "Go back to the data that this host had before the last restore",
+		Long: `Go back to the data that this host had before the last restore. The operator brings back the other members.
+DIRECTORY is a before-restore-* or member-removed-archive-* directory in /var/lib/etcd, to go back further.
+It works like a restore: the present data is kept, so running it twice undoes the undo.`,
+		Args: cobra.MaximumNArgs(1),
+	})
+}
+
 // restoring completes the command for a restore. Its argument is the folder with the backup.
-func restoring(command *cobra.Command) *cobra.Command {
-	c := restore.Config{End: wake.EndEtcd, Now: time.Now, Out: os.Stdout}
+func restoring(c restore.Config, command *cobra.Command) *cobra.Command {
+	c.End, c.Now, c.Out = wake.EndEtcd, time.Now, os.Stdout
+	var yes bool
 	command.RunE = func(command *cobra.Command, arguments []string) error {
 		// A script may pass a variable that is not set. Without a folder, the data of this host would be restored.
 		if slices.Contains(arguments, "") {
@@ -59,12 +77,17 @@ func restoring(command *cobra.Command) *cobra.Command {
 		for _, folder := range arguments {
 			c.Backup = folder
 		}
+		if !yes && term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stdout.Fd())) {
+			c.Confirm = func(ctx context.Context) error { return confirm(ctx, os.Stdin, os.Stdout) }
+		}
 		return restore.Run(command.Context(), c)
 	}
 	flags := command.Flags()
 	addTLS(flags, &c.TLS)
 	flags.BoolVar(&c.DryRun, "dry-run", false, "check and restore everything, say what would be lost and how long it would take, and change nothing")
-	flags.StringSliceVar(&c.Lost, "lost", nil, "a host that is switched off, and stays so until the restored cluster has all members")
+	flags.StringSliceVar(&c.Lost, "lost", nil, "name or address of a host that is switched off, and stays off until the restore has finished")
+	flags.BoolVar(&yes, "yes", false, "do not ask for confirmation; without a terminal, nothing is asked anyway")
+	flags.BoolVar(&c.Force, "force", false, "restore although the data does not fit this cluster; the checks for a split brain and for disk space stay on")
 	flags.StringVar(&c.Node, "name", "", "name of the member on this host; if empty, that in its certificate's file name")
 	flags.StringVar(&c.Endpoint, "endpoint", local, "client URL of the member on this host")
 	flags.StringVar(&c.DataDirectory, "data-dir", dataDirectory, "etcd's data directory")
@@ -72,16 +95,65 @@ func restoring(command *cobra.Command) *cobra.Command {
 	return command
 }
 
-func disableCommand() *cobra.Command {
-	var data, host string
-	command := &cobra.Command{
-		Use:   "disable",
-		Short: "End etcd on this host, and keep it from starting until it can join a restored cluster",
-		Args:  cobra.NoArgs,
-		RunE: func(command *cobra.Command, _ []string) error {
-			return restore.Disable(command.Context(), data, host, wake.EndEtcd, os.Stdout)
+// confirm returns nil if the administrator answers yes.
+func confirm(ctx context.Context, in io.Reader, out io.Writer) error {
+	fmt.Fprint(out, "Continue? Type yes: ")
+	answer := make(chan string, 1)
+	go func() {
+		line, _ := bufio.NewReader(in).ReadString('\n')
+		answer <- strings.ToLower(strings.TrimSpace(line))
+	}()
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case word := <-answer:
+		if word != "yes" && word != "y" {
+			return errors.New("the restore was not confirmed")
+		}
+		return nil
+	}
+}
+
+func keysCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "restore-encryption-keys DIRECTORY",
+		Short: "Let this host's API server also read with the encryption keys of a backup, and restart it",
+		Args:  cobra.ExactArgs(1),
+		RunE: func(command *cobra.Command, arguments []string) error {
+			return restore.AddKeys(command.Context(), arguments[0], resources, wake.EndAPIServer, os.Stdout)
 		},
 	}
+}
+
+func startNowCommand() *cobra.Command {
+	return onHost(&cobra.Command{
+		Use:   "start-now",
+		Short: "Stop waiting for hosts that do not answer, and start etcd on its data",
+		Long: `Stop waiting for hosts that do not answer, and start etcd on its data.
+Run it only if no backup was restored on those hosts: otherwise two clusters could take writes.`,
+	}, func(ctx context.Context, data, host string) error {
+		err := start.StartNow(ctx, data, host)
+		if err == nil {
+			fmt.Println("etcd no longer waits for hosts that do not answer. Run this on each host that waits.")
+		}
+		return err
+	})
+}
+
+func disableCommand() *cobra.Command {
+	return onHost(&cobra.Command{
+		Use:   "disable",
+		Short: "End etcd on this host, and keep it from starting until it can join a restored cluster",
+	}, func(ctx context.Context, data, host string) error {
+		return restore.Disable(ctx, data, host, wake.EndEtcd, os.Stdout)
+	})
+}
+
+// onHost completes a command that needs only the data directory and the host's files.
+func onHost(command *cobra.Command, run func(ctx context.Context, data, host string) error) *cobra.Command {
+	var data, host string
+	command.Args = cobra.NoArgs
+	command.RunE = func(command *cobra.Command, _ []string) error { return run(command.Context(), data, host) }
 	flags := command.Flags()
 	flags.StringVar(&data, "data-dir", dataDirectory, "etcd's data directory")
 	flags.StringVar(&host, "host-dir", hostFolder, "folder with what the host remembers")

@@ -15,3 +15,11 @@ func TestAnEmptyFolderNameIsNoWishToGoOnWithoutABackup(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestOnlyYesConfirmsARestore(t *testing.T) {
+	for answer, want := range map[string]bool{"yes\n": true, " Y\r\n": true, "no\n": false, "\n": false, "": false, "yesterday\n": false} {
+		if err := confirm(t.Context(), strings.NewReader(answer), t.Output()); (err == nil) != want {
+			t.Errorf("%q: got %v", answer, err)
+		}
+	}
+}

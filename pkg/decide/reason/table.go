@@ -59,6 +59,7 @@ const (
 	R17_1 Rule = "R17.1"
 	R17_4 Rule = "R17.4"
 	R17_5 Rule = "R17.5"
+	R17_6 Rule = "R17.6"
 	R17_9 Rule = "R17.9"
 	R18_1 Rule = "R18.1"
 	R18_2 Rule = "R18.2"
@@ -323,15 +324,20 @@ const (
 
 // Restores.
 const (
-	RestorePossible       Reason = "RestorePossible"
-	RestoreRemovesMember  Reason = "RestoreRemovesMember"
-	RestoreWaitsForHost   Reason = "RestoreWaitsForHost"
-	RestoreWaitsForSilent Reason = "RestoreWaitsForSilent"
-	RestoreWaitsForRoom   Reason = "RestoreWaitsForRoom"
-	RestoreInProgress     Reason = "RestoreInProgress"
-	RestoreStalled        Reason = "RestoreStalled"
-	QuorumNotLost         Reason = "QuorumNotLost"
-	LaterDataElsewhere    Reason = "LaterDataElsewhere"
+	RestorePossible        Reason = "RestorePossible"
+	RestoreRemovesMember   Reason = "RestoreRemovesMember"
+	RestoreWaitsForHost    Reason = "RestoreWaitsForHost"
+	RestoreWaitsForSilent  Reason = "RestoreWaitsForSilent"
+	RestoreWaitsForRoom    Reason = "RestoreWaitsForRoom"
+	RestoreOfOneMember     Reason = "RestoreOfOneMember"
+	BackupOfAnotherCluster Reason = "BackupOfAnotherCluster"
+	BackupOfAnotherRelease Reason = "BackupOfAnotherRelease"
+	EncryptionKeyInBackup  Reason = "EncryptionKeyInBackup"
+	EncryptionKeyLost      Reason = "EncryptionKeyLost"
+	QuorumNotLost          Reason = "QuorumNotLost"
+	LaterDataElsewhere     Reason = "LaterDataElsewhere"
+	RestoreInProgress      Reason = "RestoreInProgress"
+	RestoreStalled         Reason = "RestoreStalled"
 )
 
 // AtOnce is the deadline of a Reason that counts as Degraded as soon as it is found.
@@ -971,14 +977,29 @@ var Entries = []Entry{
 		Message: "the member on {subject} is removed from the old cluster, which still serves",
 		Unblock: "nothing"},
 	{Reason: RestoreWaitsForHost, Rule: R17_1, Group: "Restores",
-		Message: "etcd runs on {subject}, and could go on with the old cluster",
+		Message: "etcd runs on {subject} or can start there, and could keep the old cluster alive",
 		Unblock: "run disable-etcd.sh on {subject}"},
 	{Reason: RestoreWaitsForSilent, Rule: R17_1, Group: "Restores",
 		Message: "{subject} does not answer, and could go on with the old cluster",
-		Unblock: "run disable-etcd.sh on {subject}; if it is switched off, add --lost {subject}, and leave it off until three members of the restored cluster serve: without them, lost hosts go on with the old cluster after 5 minutes"},
+		Unblock: "run disable-etcd.sh on {subject}; if it is switched off, add --lost {subject}, and keep it off until the restore has finished"},
 	{Reason: RestoreWaitsForRoom, Rule: R17_1, Group: "Restores",
 		Message: "the disk with etcd's data has {have} MiB free, and a restore takes {need}",
-		Unblock: "free space in /var/lib/etcd; folders before-restore-TIME and member-removed-archive-TIME there have old data"},
+		Unblock: "free space in /var/lib/etcd, for example by moving the before-restore-* and member-removed-archive-* directories to another disk"},
+	{Reason: RestoreOfOneMember, Rule: R17_6, Group: "Restores",
+		Message: "ETCD_ETCDCTL_RESTORE asks to restore one member, but a restore rolls back the whole cluster",
+		Unblock: "to repair one member, remove it with `etcdctl member remove`: it rejoins by itself with the data of the others. To roll back the whole cluster, unset the variable"},
+	{Reason: BackupOfAnotherCluster, Rule: R17_6, Group: "Restores",
+		Message: "the backup is not known to be of this cluster: {other}",
+		Unblock: "choose a backup from /var/lib/etcd-auto-backup, or add --force to replace this cluster with the one in the backup"},
+	{Reason: BackupOfAnotherRelease, Rule: R17_6, Group: "Restores",
+		Message: "the backup is of OpenShift {subject}, and this cluster is at {other}",
+		Unblock: "choose a backup of {other}, or add --force if the control-plane hosts still run {subject}"},
+	{Reason: EncryptionKeyInBackup, Rule: R17_6, Group: "Restores",
+		Message: "the API server on this host lacks encryption key {subject}, so it could not read the restored Secrets and ConfigMaps",
+		Unblock: "run `sudo restore-encryption-keys.sh {other}` on each control-plane host, which takes the key from the backup"},
+	{Reason: EncryptionKeyLost, Rule: R17_6, Group: "Restores",
+		Message: "neither the API server on this host nor the backup has encryption key {subject}, which the restored Secrets and ConfigMaps need",
+		Unblock: "put the backup's static_kuberesources_*.tar.gz beside its snapshot, or choose a newer backup; --force restores without the key"},
 	{Reason: RestoreInProgress, Rule: R17_9, Group: "Restores",
 		Message: "restored from {subject}; {have} of {need} members are back",
 		Unblock: "nothing"},

@@ -14,8 +14,11 @@ type Host struct {
 	Name string
 	// Member is known while the old cluster has quorum.
 	Member facts.MemberID
-	// Runs is True if etcd answers there, and False if the host itself says that etcd was disabled. Silence proves nothing.
+	// Runs is True if etcd answers there, and False if the host itself shows that etcd was disabled or that its pod was
+	// taken away. Silence proves nothing.
 	Runs facts.Fact
+	// Answers: the etcd pod runs there, with or without etcd.
+	Answers bool
 	// Lost: a person says that the host is switched off.
 	Lost bool
 	// Revision is that of its data; 0 if it reports none.
@@ -34,6 +37,8 @@ type Situation struct {
 	Free, Need int64
 	// Own: the data of this host are restored, since the cluster has lost quorum and there is no good backup.
 	Own bool
+	// OneMember: the administrator means to restore this member only, as the stock script does with ETCD_ETCDCTL_RESTORE.
+	OneMember bool
 	// Revision and Recorded are those of this host.
 	Revision, Recorded int64
 }
@@ -63,6 +68,9 @@ type Decision struct {
 // While the old cluster has quorum, it takes the vote from its other members, those that do not answer first: so it keeps quorum
 // until this host is alone. Nobody has to vouch for a host without a vote: it cannot go on with the old cluster.
 func Decide(s Situation) Decision {
+	if s.OneMember && len(s.Others) > 0 {
+		return Decision{Step: Refuse, Why: []reason.Finding{{Reason: reason.RestoreOfOneMember}}}
+	}
 	if s.Free < s.Need {
 		return Decision{Step: Refuse, Why: []reason.Finding{{Reason: reason.RestoreWaitsForRoom, Have: mebibytes(s.Free), Need: mebibytes(s.Need) + 1}}}
 	}
@@ -82,8 +90,8 @@ func Decide(s Situation) Decision {
 	var why []reason.Finding
 	for _, h := range s.Others {
 		switch {
-		// A host that reports its record is not switched off, and may have later data. Once disabled, it says whether it has.
-		case h.Runs.Holds(), s.Own && h.Recorded > 0 && !h.Runs.Fails():
+		// A host that answers is not switched off, whatever the administrator says: its etcd can start at any moment.
+		case h.Runs.Holds(), (h.Answers || h.Recorded > 0) && !h.Runs.Fails():
 			why = append(why, reason.Finding{Reason: reason.RestoreWaitsForHost, Subject: h.Name})
 		case !h.Runs.Fails() && !h.Lost:
 			why = append(why, reason.Finding{Reason: reason.RestoreWaitsForSilent, Subject: h.Name})

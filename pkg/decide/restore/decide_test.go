@@ -43,7 +43,8 @@ func TestWhatHappensNext(t *testing.T) {
 		"own data, and a host that is called lost reports its record": {facts.False, []Host{{Name: "b", Lost: true, Recorded: 1}}, 1, "Refuse [RestoreWaitsForHost b]", true},
 		"own data, and a disabled host reports its record":            {facts.False, []Host{{Runs: off, Recorded: 9}}, 1, "Restore [RestorePossible ]", true},
 		"own data, and the other host is lost":                        {facts.Unknown, []Host{lost(host(1, silent))}, 1, "Restore [RestorePossible ]", true},
-		"a backup, and a host that is called lost reports its record": {facts.False, []Host{{Lost: true, Recorded: 9}}, 1, "Restore [RestorePossible ]", false},
+		"a backup, and a host that is called lost reports its record": {facts.False, []Host{{Name: "b", Lost: true, Recorded: 9}}, 1, "Refuse [RestoreWaitsForHost b]", false},
+		"a host that is called lost answers without a record":         {facts.False, []Host{{Name: "b", Lost: true, Answers: true}}, 1, "Refuse [RestoreWaitsForHost b]", false},
 		"own data of the only host":                                   {facts.False, nil, 1, "Restore [RestorePossible ]", true},
 		"a backup, and another host has later data":                   {facts.False, []Host{later(lost(host(1, silent)))}, 1, "Restore [RestorePossible ]", false},
 	} {
@@ -63,7 +64,7 @@ func TestWhatHappensNext(t *testing.T) {
 		}
 	}
 	for _, entry := range reason.Entries {
-		if entry.Group == "Restores" && !seen[entry.Reason] {
+		if entry.Group == "Restores" && entry.Rule != reason.R17_6 && !seen[entry.Reason] {
 			t.Errorf("no situation has %s", entry.Reason)
 		}
 	}

@@ -15,7 +15,10 @@ func TestEachScriptCallsTheProgramOfTheHost(t *testing.T) {
 	if err := Scripts(t.Context(), folder); err != nil {
 		t.Fatal(err)
 	}
-	for name, subcommand := range map[string]string{"cluster-backup.sh": "backup", "cluster-restore.sh": "restore", "quorum-restore.sh": "quorum-restore", "disable-etcd.sh": "disable"} {
+	for name, subcommand := range map[string]string{
+		"cluster-backup.sh": "backup", "cluster-restore.sh": "restore", "quorum-restore.sh": "quorum-restore", "disable-etcd.sh": "disable",
+		"undo-restore.sh": "undo-restore", "start-etcd-now.sh": "start-now", "restore-encryption-keys.sh": "restore-encryption-keys",
+	} {
 		path := filepath.Join(folder, name)
 		content, err := os.ReadFile(path)
 		if err != nil {

@@ -2,9 +2,11 @@
 // pkg/decide/restore says when that may be.
 //
 //	restore.go  the steps; until the last one the old cluster goes on
-//	others.go   who else could go on with the old cluster, and who takes the vote from him
+//	check.go    whether the backup fits this host; keys.go for the encryption keys
+//	own.go      makes a backup of this host's present or earlier data
+//	others.go   removes the other members from the old cluster; hosts.go asks them when it has no quorum
 //	prepare.go  restores into a folder beside the data, and sees that etcd serves it
-//	unpack.go   runs etcdutl, no faster than the disk
+//	unpack.go   runs etcdutl
 //	plan.go     what is lost, and how long it takes
 //	disable.go  keeps etcd from starting with the data of the old cluster on this host
 //

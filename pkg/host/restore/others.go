@@ -5,11 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
-	"net/url"
-	"slices"
-	"strconv"
-	"sync"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -17,7 +12,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
-	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
@@ -34,14 +28,14 @@ func (r *restoring) situation(ctx context.Context) (s decide.Situation, list *et
 	if err := unix.Statfs(r.DataDirectory, &disk); err != nil {
 		return s, nil, fmt.Errorf("read free space: %w", err)
 	}
-	s.Free, s.Need, s.Own = int64(disk.Bavail)*disk.Bsize, r.need, r.own
+	s.Free, s.Need, s.Own, s.OneMember = int64(disk.Bavail)*disk.Bsize, r.need, r.own, r.OneMember
 	list = r.list(ctx)
 	s.Recorded = r.last.MaxRevision
 	if _, status, err := r.client.Status(ctx, r.Endpoint); err == nil {
 		s.Revision = status.Revision
 	} else if r.own || r.DryRun || s.Recorded == 0 {
 		// Not otherwise: the cluster is down meanwhile, and the data may be damaged.
-		s.Revision = r.stored()
+		s.Revision = revisionOf(r.DataDirectory)
 	}
 	if list == nil {
 		s.Others, err = r.remembered(ctx)
@@ -80,93 +74,19 @@ func (r *restoring) list(ctx context.Context) *etcdclient.MemberList {
 	}
 }
 
-// remembered returns the other hosts that this one remembers.
-func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
-	if len(r.cluster.Endpoints) == 0 {
-		return nil, fmt.Errorf("this host does not remember who else is a member: %s in %s names nobody", start.ClusterFile, r.HostFolder)
-	}
-	var others []decide.Host
-	var addresses []string
-	for _, endpoint := range r.cluster.Endpoints {
-		u, err := url.Parse(endpoint)
-		if err != nil {
-			return nil, fmt.Errorf("read %s in %s: %w", start.ClusterFile, r.HostFolder, err)
-		}
-		if address := u.Hostname(); address != r.address {
-			name := r.nameOf(endpoint, address)
-			lost := slices.Contains(r.Lost, name) || slices.Contains(r.Lost, address)
-			others, addresses = append(others, decide.Host{Name: name, Lost: lost}), append(addresses, address)
-		}
-	}
-	var asked sync.WaitGroup
-	for i := range others {
-		asked.Go(func() { others[i].Recorded = r.recorded(ctx, addresses[i]) })
-		asked.Go(func() {
-			others[i].Runs, others[i].Revision = r.runs(ctx, addresses[i])
-			if _, status, err := r.client.Status(ctx, start.URL(addresses[i], start.ClientPort)); err == nil {
-				others[i].Revision = status.Revision
-			}
-		})
-	}
-	asked.Wait()
-	return others, nil
-}
-
-// recorded asks a host for the highest revision that it has on record; 0 if it reports none.
-func (r *restoring) recorded(ctx context.Context, address string) int64 {
-	var record start.Revision
-	if config, err := r.TLS.Load(); err == nil {
-		_ = serve.Ask(ctx, address, "/revision", config, &record)
-	}
-	return record.MaxRevision
-}
-
-// nameOf finds the name of a member in the backup. A later one has only its address.
-func (r *restoring) nameOf(endpoint, address string) string {
-	for _, m := range r.contents.Members {
-		if m.Name != "" && slices.Contains(m.ClientURLs, endpoint) {
-			return m.Name
-		}
-	}
-	return address
-}
-
-// runs asks a host for its etcd, and if that is disabled, for the revision of its data. Without quorum a member that has started
-// listens for other members only.
-func (r *restoring) runs(ctx context.Context, address string) (facts.Fact, int64) {
-	config, err := r.TLS.Load()
-	if err != nil {
-		return facts.Unknown, 0
-	}
-	var asked sync.WaitGroup
-	var listens [2]bool
-	for i, port := range []int{start.ClientPort, start.PeerPort} {
-		asked.Go(func() {
-			presented, _ := etcdclient.Meet(ctx, net.JoinHostPort(address, strconv.Itoa(port)), config.Certificates[0])
-			listens[i] = presented != nil
-		})
-	}
-	var disabled start.Disabled
-	own, err := clusterOf(r.data, r.HostFolder)
-	if err == nil {
-		err = serve.Ask(ctx, address, "/disabled", config, &disabled)
-	}
-	asked.Wait()
-	switch {
-	case listens[0] || listens[1]:
-		return facts.True, 0
-	case err == nil && disabled.Cluster != "" && disabled.Cluster == own && !disabled.Restores:
-		// etcd does not start there with the data of the old cluster.
-		return facts.False, disabled.Revision
-	}
-	return facts.Unknown, 0
-}
-
 // ask refuses early what will not be possible.
 func (r *restoring) ask(ctx context.Context) error {
 	s, _, err := r.situation(ctx)
+	if err == nil && r.awaitGonePods(ctx) {
+		s, _, err = r.situation(ctx)
+	}
 	if err != nil {
 		return err
+	}
+	for _, name := range r.Lost {
+		if !s.Quorum.Holds() && r.addressOf(ctx, name) == "" {
+			fmt.Fprintf(r.Out, "WARNING: --lost %s has no effect: this host knows no other member with that name or address.\n", name)
+		}
 	}
 	d := decide.Decide(s)
 	if d.Step == decide.Refuse {
@@ -177,6 +97,9 @@ func (r *restoring) ask(ctx context.Context) error {
 		r.silent = append(r.silent, r.Node)
 	}
 	for _, h := range s.Others {
+		if revision := max(h.Revision, h.Recorded); revision > r.next.Latest.Revision {
+			r.next.Latest = start.Latest{Host: h.Name, Revision: revision}
+		}
 		if s.Quorum.Holds() {
 			fmt.Fprintf(r.Out, "The old cluster still serves. The member on %s will be removed from it.\n", h.Name)
 		}

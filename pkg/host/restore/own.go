@@ -1,48 +1,141 @@
 package restore
 
 import (
+	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
+	"slices"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
-// askForOwn refuses before anything is copied. The copy, its backup and what is restored from that are on the disk together.
-func (r *restoring) askForOwn(ctx context.Context) error {
-	info, err := os.Stat(start.DatabaseIn(r.DataDirectory))
-	if err != nil {
-		// The refusal names a host that has some.
+// saveOwn makes a backup of what this host has, although the others are missing (rule R17.5).
+func (r *restoring) saveOwn(ctx context.Context) error {
+	if _, err := os.Stat(start.DatabaseIn(r.DataDirectory)); err != nil {
+		// The refusal names a host that has data.
 		return errors.Join(fmt.Errorf("find the data of this host: %w", err), r.ask(ctx))
 	}
-	r.need = 4*info.Size() + 2*logs
-	return r.ask(ctx)
+	r.source = "the data of " + r.Node
+	// Without quorum, etcd writes no more than who wants to lead.
+	err := r.save(ctx, filepath.Join(r.DataDirectory, "member"))
+	if errors.Is(err, errUnreadable) {
+		return fmt.Errorf("%w; if only the WAL is damaged, cluster-backup.sh makes a backup that can be restored", err)
+	}
+	return err
 }
 
-// saveOwn makes a backup of what this host has, although the others are missing (rule R17.5). etcd takes a copy for a cluster of one:
-// the data themselves keep the id of the old cluster, in which the others could go on.
-func (r *restoring) saveOwn(ctx context.Context) error {
-	fmt.Fprintln(r.Out, "Copying the data of this host...")
-	data := filepath.Join(r.Backup, "data")
-	// Without quorum, etcd writes no more than who wants to lead.
-	if err := os.CopyFS(filepath.Join(data, "member"), os.DirFS(filepath.Join(r.DataDirectory, "member"))); err != nil {
-		return fmt.Errorf("copy the data of this host: %w", err)
+// saveArchive makes a backup of the data from before a restore (rule R17.7).
+func (r *restoring) saveArchive(ctx context.Context) error {
+	archive, err := r.archiveToUndo()
+	if err != nil {
+		return err
 	}
-	err := wal.GoOnAlone(data)
+	// Without the file nothing is known of other hosts.
+	_ = files.ReadJSON(filepath.Join(archive.Directory, start.LatestFile), &r.undone)
+	if _, err := os.Stat(filepath.Join(archive.Member, "snap", "db")); err != nil {
+		return fmt.Errorf("%s has no etcd database: run the command on %s", archive.Directory, cmp.Or(r.undone.Host, "another host"))
+	}
+	r.source = filepath.Base(archive.Directory) + " on " + r.Node
+	return r.save(ctx, archive.Member)
+}
+
+// archiveToUndo returns the archive that was named, or else the newest one of another cluster than the present one.
+func (r *restoring) archiveToUndo() (start.Archive, error) {
+	if r.Backup != "" {
+		return start.ReadArchive(r.Backup), nil
+	}
+	for _, a := range slices.Backward(start.Archives(r.DataDirectory)) {
+		if a.Restore || a.Cluster != 0 && a.Cluster != r.data.Cluster {
+			return a, nil
+		}
+	}
+	return start.Archive{}, fmt.Errorf("%s has no data from before a restore: run the command on the host of the restore", r.DataDirectory)
+}
+
+// checkUndo refuses data that lacks writes which another host had.
+func (r *restoring) checkUndo(context.Context) error {
+	if r.undone.Revision <= r.contents.Revision {
+		return nil
+	}
+	return r.refuseUnlessForced([]reason.Finding{
+		{Reason: reason.LaterDataElsewhere, Subject: r.undone.Host, Have: int(r.undone.Revision), Need: int(r.contents.Revision)},
+	})
+}
+
+var errUnreadable = errors.New("etcd cannot read the data")
+
+// save turns a member directory into a backup, in a directory that only root can enter. etcd takes a copy for a cluster
+// of one: the data itself keeps the id of the old cluster, in which the others could go on.
+func (r *restoring) save(ctx context.Context, member string) error {
+	size, err := start.SizeOf(member)
+	if err != nil {
+		return err
+	}
+	// The copy and its snapshot are on the disk together, and later the snapshot and what is restored from it.
+	r.need = 2*size + logs
+	if err := r.ask(ctx); err != nil {
+		return err
+	}
+	fmt.Fprintf(r.Out, "Copying %s...\n", member)
+	r.Backup = filepath.Join(r.DataDirectory, ownData)
+	data := filepath.Join(r.Backup, "data")
+	err = os.Mkdir(r.Backup, 0o700)
+	if err == nil {
+		err = os.CopyFS(filepath.Join(data, "member"), os.DirFS(member))
+	}
+	if err != nil {
+		return fmt.Errorf("copy %s: %w", member, err)
+	}
+	snapshot := filepath.Join(r.Backup, "snapshot_own.db")
+	err = wal.GoOnAlone(data)
 	if err == nil {
 		err = r.serve(ctx, data, func(ctx context.Context, endpoint string) error {
-			file, err := os.OpenFile(filepath.Join(r.Backup, "snapshot_own.db"), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
+			file, err := os.OpenFile(snapshot, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 			if err != nil {
 				return err
 			}
 			return errors.Join(r.client.Snapshot(ctx, endpoint, file), file.Close())
 		}, "--force-new-cluster")
 	}
+	if err != nil && appliedOwnRemoval(ctx, data) {
+		// etcd does not start on such data. It applied everything before the removal, so the database lacks nothing.
+		err = seal(start.DatabaseIn(data), snapshot)
+	}
 	if err != nil {
-		return fmt.Errorf("read the data of this host (if only their log is damaged, cluster-backup.sh makes a backup of them that can be restored): %w", err)
+		return fmt.Errorf("%w in %s: %w", errUnreadable, member, err)
 	}
 	return os.RemoveAll(data)
+}
+
+// appliedOwnRemoval reports whether the database in a data directory lists members, and not the one that wrote the data.
+func appliedOwnRemoval(ctx context.Context, directory string) bool {
+	data, err := start.ReadData(directory)
+	if err != nil || data.Member == 0 {
+		return false
+	}
+	contents, err := backup.ReadDatabase(ctx, start.DatabaseIn(directory))
+	return err == nil && len(contents.Members) > 0 &&
+		!slices.ContainsFunc(contents.Members, func(m backup.Member) bool { return m.ID == uint64(data.Member) })
+}
+
+// seal turns a database into a snapshot, which ends with its hash.
+func seal(database, snapshot string) error {
+	file, err := os.OpenFile(database, os.O_RDWR, 0)
+	if err != nil {
+		return err
+	}
+	sum := sha256.New()
+	if _, err = io.Copy(sum, file); err == nil {
+		_, err = file.Write(sum.Sum(nil))
+	}
+	return errors.Join(err, file.Close(), os.Rename(database, snapshot))
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
 // printLoss says what the restored data lack. Each change raises the revision by one.
@@ -23,14 +25,13 @@ func (r *restoring) printLoss() {
 	fmt.Fprintln(r.Out)
 }
 
-// printPlan ends a dry run, which has done the same work on the same disk, and so knows how long it takes.
-func (r *restoring) printPlan(took time.Duration) {
-	roundUp := func(d time.Duration) time.Duration { return d.Truncate(time.Second) + time.Second }
-	fmt.Fprintf(r.Out, `Nothing was changed. Without --dry-run:
-1. The command does all of the above again, in about %s.
-2. It ends etcd on this host. The present data move to %s/before-restore-TIME.
-3. The kubelet starts etcd as the only member of a new cluster, at revision %d. It serves about %s later.
+func roundUp(d time.Duration) time.Duration { return d.Truncate(time.Second) + time.Second }
+
+// printPlan says what follows once the data is restored beside the present data.
+func (r *restoring) printPlan() {
+	fmt.Fprintf(r.Out, `1. etcd stops on this host. The present data moves to %s/%sTIME.
+2. The kubelet starts etcd as the only member of a new cluster, at revision %d. It serves about %s later.
    If etcd has been crashing, the kubelet first waits up to five minutes.
-4. The operator brings back the other members. Each sets its data aside and gets a copy of %d MiB.
-`, roundUp(took), r.DataDirectory, r.first.MaxRevision, roundUp(r.startTook), r.size>>20+1)
+3. The operator brings back the other members. Each sets its data aside and gets a copy of %d MiB.
+`, r.DataDirectory, start.BeforeRestore, r.first.MaxRevision, roundUp(r.startTook), r.size>>20+1)
 }

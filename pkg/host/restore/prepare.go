@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/try"
 )
@@ -59,7 +60,7 @@ func (r *restoring) prepare(ctx context.Context) error {
 
 // try lets etcd serve the restored data on ports of its own, and notes whose place this cluster takes.
 func (r *restoring) try(ctx context.Context, work string) error {
-	known := []string{r.cluster.ID}
+	known := r.lineage(ctx)
 	if r.backup.Manifest != nil {
 		known = append(known, r.backup.Manifest.Cluster)
 	}
@@ -69,17 +70,13 @@ func (r *restoring) try(ctx context.Context, work string) error {
 			replaced = append(replaced, id)
 		}
 	}
-	if r.data.Cluster != 0 {
-		replaced = append(replaced, r.data.Cluster)
-	}
-	// If the old cluster does not answer, the operator later writes on the other hosts which cluster they belong to.
-	if earlier, err := r.client.Replaced(ctx, []string{r.Endpoint}); err == nil {
-		replaced = append(replaced, earlier...)
-	}
 	return r.serve(ctx, work, func(ctx context.Context, endpoint string) error {
 		// With the data comes an alarm that the cluster had, and etcd refuses writes for it. CORRUPT means that members differ, and
 		// here there is one.
 		if err := r.client.Disarm(ctx, endpoint); err != nil {
+			return err
+		}
+		if err := r.client.RecordRestore(ctx, endpoint, etcdclient.Restore{Source: r.source, Time: r.Now()}); err != nil {
 			return err
 		}
 		return r.client.AddReplaced(ctx, endpoint, replaced)

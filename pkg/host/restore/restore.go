@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,10 +38,18 @@ const (
 type Config struct {
 	// Backup is the folder with it. If it is empty, the data of this host are restored, as far as it has them.
 	Backup string
+	// Undo takes the data that this host had before the last restore, or that in the directory Backup, in place of a backup.
+	Undo bool
 	// Lost are names or addresses of hosts that are switched off.
 	Lost []string
 	// DryRun does everything that changes nothing.
 	DryRun bool
+	// Force restores a backup that does not fit the host (rule R17.6).
+	Force bool
+	// OneMember: the administrator expects the other members to keep their data.
+	OneMember bool
+	// Confirm, if set, is called after the plan was printed. An error ends the restore before anything has changed.
+	Confirm func(context.Context) error
 
 	// Node is the name of this host and its member, and Endpoint the member's client URL.
 	Node, Endpoint string
@@ -65,8 +74,8 @@ type restoring struct {
 	data    start.Data
 	// last is what the host recorded of revisions, and first where the restored data begin.
 	last, first start.Revision
-	// stored returns the revision of the present data, which take long to read.
-	stored func() int64
+	// stored returns what the present database has, which takes long to read; nothing while etcd uses it.
+	stored func() backup.Contents
 	// newest is the highest revision that any host remembers, and silent are those that reported none.
 	newest int64
 	silent []string
@@ -74,9 +83,14 @@ type restoring struct {
 	size, need int64
 	// startTook is how long etcd took to serve the restored data.
 	startTook time.Duration
-	// own: the data are those of this host.
-	own  bool
-	next start.Restored
+	// own: the data is the present data of this host. source names what is restored, for the operator's conditions.
+	own    bool
+	source string
+	next   start.Restored
+	// undone is what was known of other hosts at the restore that is undone.
+	undone start.Latest
+	// podGone has, for each host whose etcd pod was taken away, when that was first seen.
+	podGone sync.Map
 }
 
 // Run restores a backup. It may be ended at any moment and called again.
@@ -86,7 +100,7 @@ func Run(ctx context.Context, c Config) error {
 		return fmt.Errorf("wait for another restore: %w", err)
 	}
 	defer lock.Close()
-	r := &restoring{Config: c, own: c.Backup == "", client: etcdclient.New(etcdclient.Config{TLS: c.TLS})}
+	r := &restoring{Config: c, own: c.Backup == "" && !c.Undo, client: etcdclient.New(etcdclient.Config{TLS: c.TLS})}
 	defer r.client.Close()
 	work := filepath.Join(c.DataDirectory, unfinished)
 	defer os.RemoveAll(work)
@@ -97,10 +111,12 @@ func Run(ctx context.Context, c Config) error {
 		return fmt.Errorf("nothing was changed: remove the rest of an earlier restore: %w", err)
 	}
 	began := c.Now()
-	steps := []func(context.Context) error{r.readHost, r.readBackup, r.ask, r.prepare}
-	if c.Backup == "" {
-		r.Backup = own
-		steps = []func(context.Context) error{r.readHost, r.askForOwn, r.saveOwn, r.readBackup, r.prepare}
+	steps := []func(context.Context) error{r.readHost, r.readBackup, r.check, r.ask, r.prepare}
+	switch {
+	case c.Undo:
+		steps = []func(context.Context) error{r.readHost, r.saveArchive, r.readBackup, r.checkUndo, r.prepare}
+	case r.own:
+		steps = []func(context.Context) error{r.readHost, r.saveOwn, r.readBackup, r.prepare}
 	}
 	for _, step := range steps {
 		err := ctx.Err()
@@ -111,9 +127,19 @@ func Run(ctx context.Context, c Config) error {
 			return fmt.Errorf("nothing was changed: %w", err)
 		}
 	}
+	// Its room is etcd's from now on.
+	_ = os.RemoveAll(own)
 	if c.DryRun {
-		r.printPlan(c.Now().Sub(began))
+		fmt.Fprintf(c.Out, "Nothing was changed. Without --dry-run, the command does all of the above again, in about %s. Then:\n", roundUp(c.Now().Sub(began)))
+		r.printPlan()
 		return nil
+	}
+	if c.Confirm != nil {
+		fmt.Fprintln(c.Out, "Nothing has changed so far. If you continue:")
+		r.printPlan()
+		if err := c.Confirm(ctx); err != nil {
+			return fmt.Errorf("nothing was changed: %w", err)
+		}
 	}
 	// The restored data are on the disk by now, and members may be gone before the next question.
 	r.need = 0
@@ -132,29 +158,42 @@ func Run(ctx context.Context, c Config) error {
 	if err := errors.Join(r.finish(), lock.Close(), c.End()); err != nil {
 		return fmt.Errorf("the data are restored, and etcd starts with them; restore on no other host, and end etcd here if it has the old data: %w", err)
 	}
-	fmt.Fprintf(c.Out, "The restored data are in place; those from before are in %s.\nWaiting for etcd to start...\n", filepath.Join(c.DataDirectory, r.next.Former))
-	if len(c.Lost) > 0 {
-		fmt.Fprintf(c.Out, "Leave %s switched off until three members serve.\n", strings.Join(c.Lost, ", "))
-	}
-	return r.wait(ctx)
-}
-
-func (r *restoring) readBackup(context.Context) error {
-	found, err := backup.Find(r.Backup)
-	if err != nil {
+	fmt.Fprintf(c.Out, "The restored data are in place; those from before are in %s, and undo-restore.sh goes back to them.\nWaiting for etcd to start...\n",
+		filepath.Join(c.DataDirectory, r.next.Former))
+	if err := r.wait(ctx); err != nil {
 		return err
 	}
-	if len(found) == 0 {
-		return fmt.Errorf("there is no backup in %s: name the folder with snapshot_*.db", r.Backup)
+	if len(c.Lost) > 0 {
+		fmt.Fprintf(c.Out, "You can switch %s on again, as long as this host stays on and reachable until the members have rejoined.\n", strings.Join(c.Lost, ", "))
 	}
-	r.backup = found[len(found)-1]
+	return nil
+}
+
+// newestIn returns the backup with the latest data in a directory.
+func newestIn(directory string) (newest backup.Backup, err error) {
+	found, err := backup.Find(directory)
+	if err != nil {
+		return newest, err
+	}
+	if len(found) == 0 {
+		return newest, fmt.Errorf("there is no backup in %s: name the directory with snapshot_*.db", directory)
+	}
+	newest = found[len(found)-1]
 	for _, b := range found {
 		// Names come from a clock, which may have gone back.
-		if m, last := b.Manifest, r.backup.Manifest; m != nil && last != nil && m.Cluster == last.Cluster && m.Revision > last.Revision {
-			r.backup = b
+		if m, last := b.Manifest, newest.Manifest; m != nil && last != nil && m.Cluster == last.Cluster && m.Revision > last.Revision {
+			newest = b
 		}
 	}
+	return newest, nil
+}
+
+func (r *restoring) readBackup(context.Context) (err error) {
+	if r.backup, err = newestIn(r.Backup); err != nil {
+		return err
+	}
 	path := filepath.Join(r.Backup, r.backup.Snapshot)
+	r.source = cmp.Or(r.source, r.backup.Snapshot)
 	fmt.Fprintf(r.Out, "Reading %s...\n", path)
 	if r.contents, err = r.backup.Check(); err != nil {
 		return err
@@ -170,13 +209,13 @@ func (r *restoring) readBackup(context.Context) error {
 		fmt.Fprintf(r.Out, ", of OpenShift %s", r.contents.OpenShift)
 	}
 	if r.backup.Manifest != nil && r.backup.Manifest.Doubt != "" {
-		fmt.Fprintf(r.Out, ".\nIt is marked, since %s", reason.Finding{Reason: r.backup.Manifest.Doubt}.Message())
+		fmt.Fprintf(r.Out, ".\nWARNING: this backup may be stale: %s", reason.Finding{Reason: r.backup.Manifest.Doubt}.Message())
 	}
 	fmt.Fprintln(r.Out, ".")
 	return nil
 }
 
-func (r *restoring) readHost(context.Context) (err error) {
+func (r *restoring) readHost(ctx context.Context) (err error) {
 	if r.address, err = start.LastAddress(r.HostFolder); err != nil {
 		return err
 	}
@@ -185,7 +224,11 @@ func (r *restoring) readHost(context.Context) (err error) {
 	}
 	// One that is damaged counts as lost.
 	_ = files.ReadJSON(filepath.Join(r.DataDirectory, start.RevisionFile), &r.last)
-	r.stored = sync.OnceValue(func() int64 { return revisionOf(r.DataDirectory) })
+	r.stored = sync.OnceValue(func() backup.Contents {
+		// The data may be lost or damaged, and that is no reason to refuse a restore.
+		contents, _ := backup.ReadDatabase(ctx, start.DatabaseIn(r.DataDirectory))
+		return contents
+	})
 	r.data, err = start.ReadData(r.DataDirectory)
 	return err
 }
@@ -194,7 +237,7 @@ func (r *restoring) readHost(context.Context) (err error) {
 func (r *restoring) publish(ctx context.Context, work string) error {
 	// A clock that jumps back may give a name twice.
 	for at := r.Now().UTC(); r.next.Former == "" || files.Exists(filepath.Join(r.DataDirectory, r.next.Former)); at = at.Add(time.Second) {
-		r.next.Former = "before-restore-" + at.Format("2006-01-02_150405")
+		r.next.Former = start.BeforeRestore + at.Format("2006-01-02_150405")
 	}
 	r.first.Created = r.Now().UTC()
 	ready := filepath.Join(r.DataDirectory, start.RestoredFolder)
@@ -202,7 +245,7 @@ func (r *restoring) publish(ctx context.Context, work string) error {
 		func() error { return files.WriteJSON(ctx, filepath.Join(work, start.RestoredFile), r.next) },
 		func() error { return files.WriteJSON(ctx, filepath.Join(work, start.RevisionFile), r.first) },
 		func() error { return syncAll(work) },
-		// Who ends the command after that cannot stop the restore, and must not read that nothing was restored.
+		// Commit point: after the rename, a cancellation must not report "nothing was restored".
 		func() error {
 			// An etcd that ran on beside the restored data would let the old cluster grow back. Its next start would begin a second one.
 			if err := r.End(); err != nil {

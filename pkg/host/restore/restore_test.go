@@ -86,21 +86,32 @@ func TestRestoredDataAppearWholeOrNotAtAll(t *testing.T) {
 	}
 }
 
-func TestALargeDatabaseGoesToTheDiskInPiecesAndProgressIsShown(t *testing.T) {
+// shown creates a file when progress is shown.
+type shown struct {
+	strings.Builder
+	file string
+}
+
+func (s *shown) Write(text []byte) (int, error) {
+	_, _ = s.Builder.Write(text)
+	return len(text), os.WriteFile(s.file, nil, 0o600)
+}
+
+func TestProgressIsShownWhileALargeDatabaseIsRestored(t *testing.T) {
 	r := &restoring{Config: Config{HostFolder: t.TempDir()}, size: 1 << 30}
-	// It succeeds only if it was told to go on.
+	// It succeeds only once progress was shown.
 	const script = `#!/bin/sh
-trap 'exit 0' CONT
 mkdir -p "${4#*=}/member/snap"
 truncate -s 300M "${4#*=}/member/snap/db"
-for _ in $(seq 600); do sleep 0.1; done
+for _ in $(seq 600); do test -e "${4#*=}/shown" && exit 0; sleep 0.1; done
 exit 1`
 	if err := files.ReplaceFolder(t.Context(), filepath.Join(r.HostFolder, "bin"), map[string][]byte{"etcdutl": []byte(script)}); err != nil {
 		t.Fatal(err)
 	}
-	var progress strings.Builder
-	if err := r.unpack(t.Context(), "snapshot", t.TempDir(), &progress); err != nil || progress.String() != "  300 of 1024 MiB\n" {
-		t.Errorf("it says %q, and ends with %v", &progress, err)
+	directory := t.TempDir()
+	progress := &shown{file: filepath.Join(directory, "shown")}
+	if err := r.unpack(t.Context(), "snapshot", directory, progress); err != nil || progress.String() != "  300 of 1024 MiB\n" {
+		t.Errorf("it says %q, and ends with %v", progress, err)
 	}
 }
 

@@ -16,17 +16,17 @@ import (
 )
 
 const (
-	// piece is how much etcdutl may write before it waits for the disk, and checkEvery about the time that it needs for that.
+	// piece is how much of the database goes to the disk at a time, and checkEvery about the time in which etcdutl writes it.
 	piece      = 8 << 20
 	checkEvery = 10 * time.Millisecond
 	// progressEvery is how much is copied between two lines of progress.
 	progressEvery = 256 << 20
 )
 
-// unpack has etcdutl restore a snapshot into a data directory. An error has its last words.
+// unpack has etcdutl restore a snapshot into a data directory. An error has the last line of its output.
 //
-// etcdutl would bring the whole database to the disk at once, and the writes of the member would wait behind it. If each of its small
-// writes waited for the disk, a large database would take an hour. So it is stopped after each piece, until the disk has that.
+// etcdutl syncs the whole database at the end, and the writes of the member would wait behind that. So the file is
+// synced while it grows.
 func (r *restoring) unpack(ctx context.Context, snapshot, directory string, progress io.Writer, flags ...string) error {
 	var output strings.Builder
 	command := exec.CommandContext(ctx, r.program("etcdutl"), append([]string{"snapshot", "restore", snapshot, "--data-dir=" + directory}, flags...)...)
@@ -53,12 +53,9 @@ func (r *restoring) unpack(ctx context.Context, snapshot, directory string, prog
 		if err != nil || info.Size() < written+piece {
 			continue
 		}
-		// A signal fails only if etcdutl has ended.
-		_ = command.Process.Signal(syscall.SIGSTOP)
 		if err := files.Sync(start.DatabaseIn(directory)); err != nil {
 			unwritten = err
 		}
-		_ = command.Process.Signal(syscall.SIGCONT)
 		if info.Size()/progressEvery > written/progressEvery {
 			fmt.Fprintf(progress, "  %d of %d MiB\n", min(info.Size(), r.size)>>20, r.size>>20)
 		}

@@ -446,7 +446,8 @@ func TestTheLastDataAreNotGivenUpForOlderOnesSinceTheirHostIsDisabled(t *testing
 	config = c.restoreOn(t, later, "")
 	c.serveState(t, h)
 	c.disable(t, h, id)
-	config.Lost = []string{lost.name, lost.address.String()}
+	// The database of the stopped etcd has the name.
+	config.Lost = []string{lost.name}
 	if err := restore.Run(t.Context(), config); err != nil {
 		t.Fatal(err)
 	}
@@ -584,6 +585,8 @@ func TestRevisionsRiseAboveThoseThatOnlyAnotherHostRemembers(t *testing.T) {
 	}
 	c.serveState(t, other)
 	config.Lost = []string{other.name, other.address.String()}
+	refuses(t, config, "run disable-etcd.sh on "+other.name)
+	c.disable(t, other, 0)
 	if err := restore.Run(t.Context(), config); err != nil {
 		t.Fatal(err)
 	}

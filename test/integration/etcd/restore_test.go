@@ -355,10 +355,20 @@ func TestTheDataOfTheLastHostAreRestoredWithoutABackup(t *testing.T) {
 	}
 	for _, other := range c.hosts[1:] {
 		other.process.Kill()
-		config.Lost = append(config.Lost, other.address.String())
+		// The running etcd knows the names.
+		config.Lost = append(config.Lost, other.name)
 	}
-	if err := restore.Run(t.Context(), config); err != nil {
-		t.Fatal(err)
+	// Everybody can enter the data directory, which the kubelet makes.
+	private := false
+	config.Out = &killer{Writer: t.Output(), kill: func() {
+		if info, err := os.Stat(filepath.Join(h.data(), ".restore-own")); err == nil {
+			if private = info.Mode().Perm() == 0o700; !private {
+				t.Errorf("the copy of the database is in a directory with mode %s", info.Mode())
+			}
+		}
+	}}
+	if err := restore.Run(t.Context(), config); err != nil || !private {
+		t.Fatal(err, private)
 	}
 	if count, _ := c.countAt(t, h); count != 100 {
 		t.Errorf("%d keys, want 100", count)

@@ -1,0 +1,104 @@
+package restore
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"path/filepath"
+	"slices"
+	"strconv"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+)
+
+// check refuses a backup that does not fit this host (rule R17.6).
+func (r *restoring) check(ctx context.Context) error {
+	f := decide.Fit{Directory: r.Backup, Host: r.identity(ctx), Backup: decide.Identity{UID: r.contents.SystemUID, Release: r.contents.OpenShift}}
+	if m := r.backup.Manifest; m != nil && m.Cluster != "" {
+		f.Backup.Clusters = []string{m.Cluster}
+	}
+	for _, m := range r.contents.Members {
+		f.Backup.Addresses = append(f.Backup.Addresses, hostsOf(m.PeerURLs)...)
+	}
+	if len(r.contents.EncryptionKeys) > 0 {
+		var err error
+		if f.Keys, f.ArchivedKeys, err = missingKeys(r.contents.EncryptionKeys, r.backup, filepath.Dir(r.HostFolder)); err != nil && !r.Force {
+			return fmt.Errorf("check the encryption keys (--force skips that): %w", err)
+		}
+	}
+	return r.refuseUnlessForced(decide.Check(f))
+}
+
+func (r *restoring) refuseUnlessForced(why []reason.Finding) error {
+	if len(why) > 0 && !r.Force {
+		return refusal(why)
+	}
+	for _, f := range why {
+		fmt.Fprintf(r.Out, "WARNING: %s.\n", f.Message())
+	}
+	return nil
+}
+
+// identity returns what this host knows of its cluster: from etcd if that serves, else from the database, else from the
+// last hourly backup.
+func (r *restoring) identity(ctx context.Context) decide.Identity {
+	id := decide.Identity{Clusters: r.lineage(ctx), Addresses: hostsOf(slices.Concat(r.cluster.Endpoints, r.cluster.Former))}
+	var present backup.Contents
+	for _, key := range backup.IdentityKeys() {
+		value, err := r.client.Value(ctx, r.Endpoint, key)
+		if err != nil {
+			present = r.stored()
+			break
+		}
+		if value != "" {
+			present.Identify(key, []byte(value))
+		}
+	}
+	if present.SystemUID == "" && present.OpenShift == "" {
+		present = r.lastHourly(id.Clusters)
+	}
+	id.UID, id.Release = present.SystemUID, present.OpenShift
+	return id
+}
+
+// lastHourly returns what the newest hourly backup of one of some clusters has.
+func (r *restoring) lastHourly(clusters []string) backup.Contents {
+	// Glob fails only for a malformed pattern.
+	directories, _ := filepath.Glob(filepath.Join(filepath.Clean(r.DataDirectory)+"-auto-backup", "[0-9]*"))
+	for _, directory := range slices.Backward(directories) {
+		if found, _ := backup.Find(directory); len(found) > 0 && found[0].Manifest != nil && slices.Contains(clusters, found[0].Manifest.Cluster) {
+			return found[0].Manifest.Contents
+		}
+	}
+	return backup.Contents{}
+}
+
+// lineage returns the ids of this host's cluster and of those that it has replaced, in hexadecimal.
+func (r *restoring) lineage(ctx context.Context) (ids []string) {
+	// If the old cluster does not answer, the operator later writes on the other hosts which cluster they belong to.
+	known, _ := r.client.Replaced(ctx, []string{r.Endpoint})
+	for _, a := range start.Archives(r.DataDirectory) {
+		known = append(known, a.Cluster)
+	}
+	remembered, _ := strconv.ParseUint(r.cluster.ID, 16, 64)
+	known = append(known, remembered, r.data.Cluster, r.last.ClusterID)
+	slices.Sort(known)
+	for _, id := range slices.Compact(known) {
+		if id != 0 {
+			ids = append(ids, strconv.FormatUint(id, 16))
+		}
+	}
+	return ids
+}
+
+func hostsOf(urls []string) (hosts []string) {
+	for _, text := range urls {
+		if u, err := url.Parse(text); err == nil {
+			hosts = append(hosts, u.Hostname())
+		}
+	}
+	return hosts
+}

@@ -1,0 +1,228 @@
+package etcd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
+	memberstart "github.com/openshift/cluster-etcd-operator/pkg/host/start"
+)
+
+// refuses checks that a restore ends with an error before it stops etcd.
+func refuses(t *testing.T, config restore.Config, want string) {
+	t.Helper()
+	config.End = func() error { return errors.New("etcd was stopped") }
+	err := restore.Run(t.Context(), config)
+	if err == nil || !strings.Contains(err.Error(), "nothing was changed") || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want a refusal with %q", err, want)
+	}
+}
+
+func (c *cluster) restores(t *testing.T, h *host, config restore.Config, keys int64) {
+	t.Helper()
+	if err := restore.Run(t.Context(), config); err != nil {
+		t.Fatal(err)
+	}
+	if count, _ := c.countAt(t, h); count != keys {
+		t.Fatalf("%d keys, want %d", count, keys)
+	}
+}
+
+func (c *cluster) store(t *testing.T, h *host, key, value string) {
+	t.Helper()
+	err := c.at(t, h, func(conn *grpc.ClientConn) error {
+		_, err := pb.NewKVClient(conn).Put(t.Context(), &pb.PutRequest{Key: []byte(key), Value: []byte(value)})
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// R17.6
+func TestABackupThatDoesNotFitIsRefusedUnlessForced(t *testing.T) {
+	t.Parallel()
+	const version = "/kubernetes.io/config.openshift.io/clusterversions/version"
+	c, foreign := startAsPods(t, 1), startAsPods(t, 1)
+	h := c.hosts[0]
+	foreign.put(t, foreign.hosts[0], 0, 3)
+	other := c.restoreOn(t, h, foreign.backUp(t, foreign.hosts[0]))
+	c.store(t, h, version, `{"status":{"desired":{"version":"4.22.1"}}}`)
+	older := c.restoreOn(t, h, c.backUp(t, h))
+	c.store(t, h, version, `{"status":{"desired":{"version":"4.22.2"}}}`)
+	c.put(t, h, 0, 10)
+	fitting := c.restoreOn(t, h, c.backUp(t, h))
+	fitting.Confirm = func(context.Context) error { return errors.New("no, thanks") }
+
+	refuses(t, fitting, "no, thanks")
+	for range 2 {
+		refuses(t, other, "not known to be of this cluster")
+		refuses(t, older, "OpenShift 4.22.1, and this cluster is at 4.22.2")
+		// The same must be found out from the files.
+		h.process.Kill()
+	}
+	// The stock script writes no manifest.
+	manifests, _ := filepath.Glob(filepath.Join(other.Backup, "backup_*.json"))
+	if err := os.Remove(manifests[0]); err != nil {
+		t.Fatal(err)
+	}
+	refuses(t, other, "it has member addresses")
+	other.Force = true
+	c.restores(t, h, other, 3)
+}
+
+// R17.6
+func TestABackupWhoseEncryptionKeyIsGoneIsRestoredAfterOneStep(t *testing.T) {
+	t.Parallel()
+	c := startAsPods(t, 1)
+	h, kubernetes := c.hosts[0], t.TempDir()
+	resources := filepath.Join(kubernetes, "static-pod-resources")
+	// rollsOut gives the API server a new revision with one key.
+	rollsOut := func(revision int, name, secret string) {
+		t.Helper()
+		pod := fmt.Sprintf("static-pod-resources/kube-apiserver-pod-%d", revision)
+		for path, content := range map[string]string{
+			"manifests/kube-apiserver-pod.yaml": "path: /etc/kubernetes/" + pod,
+			pod + "/secrets/encryption-config/encryption-config": fmt.Sprintf(`{"kind":"EncryptionConfiguration","apiVersion":"apiserver.config.k8s.io/v1",`+
+				`"resources":[{"resources":["secrets"],"providers":[{"aescbc":{"keys":[{"name":%q,"secret":%q}]}},{"identity":{}}]}]}`, name, secret),
+		} {
+			path = filepath.Join(kubernetes, path)
+			if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(content), 0o600)); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	rollsOut(9, "3", "b2xk")
+	c.put(t, h, 0, 10)
+	c.store(t, h, "/kubernetes.io/secrets/a/b", "k8s:enc:aescbc:v1:3:sealed")
+	c.store(t, h, "/kubernetes.io/routes/a/b", "k8s:enc:aescbc:v1:8:of another API server")
+	config := c.restoreOn(t, h, t.TempDir())
+	config.HostFolder, config.DryRun = filepath.Join(resources, "etcd-host"), true
+	_, err := backup.Take(t.Context(), backup.Config{Endpoint: config.Endpoint, TLS: config.TLS, Kubernetes: kubernetes, Log: io.Discard, Now: time.Now}, config.Backup)
+	if err := errors.Join(err, os.Symlink(h.folder, config.HostFolder)); err != nil {
+		t.Fatal(err)
+	}
+	c.restores(t, h, config, 10)
+
+	rollsOut(10, "3", "c2FtZSBuYW1l")
+	refuses(t, config, "lacks encryption key aescbc:3")
+	rollsOut(11, "5", "bmV3")
+	refuses(t, config, "restore-encryption-keys.sh "+config.Backup)
+	restarts := 0
+	for range 2 {
+		if err := restore.AddKeys(t.Context(), config.Backup, resources, func() error { restarts++; return nil }, t.Output()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	got, err := os.ReadFile(filepath.Join(resources, "kube-apiserver-pod-11/secrets/encryption-config/encryption-config"))
+	const want = `"providers":[{"aescbc":{"keys":[{"name":"5","secret":"bmV3"}]}},{"identity":{}},{"aescbc":{"keys":[{"name":"3","secret":"b2xk"}]}}]`
+	if err != nil || !strings.Contains(string(got), want) || restarts != 2 {
+		t.Errorf("after %d restarts the API server has %s, %v", restarts, got, err)
+	}
+	c.restores(t, h, config, 10)
+}
+
+// rejoins brings a host back into a restored cluster as a voter.
+func (c *cluster) rejoins(t *testing.T, h *host) {
+	t.Helper()
+	h.process.Kill()
+	c.startMember(t, h)
+	c.waits(t, h, "has not added a member")
+	c.add(t, h)
+	c.serves(t, h)
+	c.change(t, func(client *etcdclient.Client, list etcdclient.MemberList, change etcdclient.Change) error {
+		return client.Promote(t.Context(), change, idOf(list, h))
+	})
+}
+
+// R17.7, I14: the host of the restores is behind, so only the others have the last writes.
+func TestTheLastWriteSurvivesTwoRestoresAndAnUndoBringsItBack(t *testing.T) {
+	t.Parallel()
+	c := startAsPods(t, 3)
+	h, later, lost := c.hosts[0], c.hosts[1], c.hosts[2]
+	c.put(t, h, 0, 10)
+	folder, id := c.backUp(t, h), c.id(t)
+	h.process.Kill()
+	c.put(t, later, 10, 20)
+	c.backUp(t, later)
+	lost.process.Kill()
+	c.serveState(t, later)
+	c.disable(t, later, id)
+
+	config := c.restoreOn(t, h, folder)
+	config.Lost = []string{lost.name}
+	c.restores(t, h, config, 10)
+	c.rejoins(t, later)
+	undo := c.restoreOn(t, h, "")
+	undo.Undo = true
+	refuses(t, undo, "run the command on "+later.name)
+
+	c.put(t, h, 10, 15)
+	oneMember := config
+	oneMember.OneMember, oneMember.Force = true, true
+	refuses(t, oneMember, "ETCD_ETCDCTL_RESTORE")
+	c.restores(t, h, config, 10)
+	c.rejoins(t, later)
+
+	// Its newest archive ends with its own removal.
+	undo = c.restoreOn(t, later, "")
+	undo.Undo, undo.DryRun = true, true
+	var said strings.Builder
+	undo.Out = &said
+	if err := restore.Run(t.Context(), undo); err != nil || !strings.Contains(said.String(), "has 17 keys") {
+		t.Errorf("%v; want 15 keys and the two of the restore in: %s", err, &said)
+	}
+	undo.Backup, undo.DryRun = memberstart.Archives(later.data())[0].Directory, false
+	c.restores(t, later, undo, 20)
+}
+
+// R17.7
+func TestUndoingTwiceUndoesTheUndo(t *testing.T) {
+	t.Parallel()
+	c := startAsPods(t, 1)
+	h := c.hosts[0]
+	undo := c.restoreOn(t, h, "")
+	undo.Undo = true
+	refuses(t, undo, "no data from before a restore")
+	c.put(t, h, 0, 10)
+	folder := c.backUp(t, h)
+	c.put(t, h, 10, 20)
+	c.restores(t, h, c.restoreOn(t, h, folder), 10)
+	c.restores(t, h, undo, 20)
+	c.restores(t, h, undo, 10)
+}
+
+// R17.1: OpenShift's procedure up to 4.17 moves the manifest away, so the host can report nothing.
+func TestAHostWhoseEtcdPodWasTakenAwayNeedsNoFlag(t *testing.T) {
+	c := startAsPods(t, 2)
+	h, other := c.hosts[0], c.hosts[1]
+	c.put(t, h, 0, 10)
+	config := c.restoreOn(t, h, c.backUp(t, h))
+	h.process.Kill()
+	other.process.Kill()
+	c.gates.close()
+	var seconds atomic.Int64
+	config.Now = func() time.Time { return time.Now().Add(time.Duration(seconds.Add(5)) * time.Second) }
+	refuses(t, config, other.name+" does not answer")
+	kubelet, err := net.Listen("tcp", netip.AddrPortFrom(other.address, 10250).String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer kubelet.Close()
+	c.restores(t, h, config, 10)
+}
