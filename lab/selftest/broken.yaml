@@ -434,6 +434,13 @@
       p.Make = p.Newest.Stored.Fails()
       return
   breaks: grep -c BEGIN
+- scenario: disabled-and-forgotten
+  rule: R12.7
+  about: the operator ignores why a host has no etcd
+  changes:
+  - function: pkg/decide/membership.Cause
+    begin: return reason.Finding{}
+  breaks: expect condition
 - scenario: lost-data
   rule: R17.4
   about: a member that has lost its data stays
