@@ -6,6 +6,9 @@ func ShownDuringRestore(r Reason) bool {
 	switch r {
 	case RestoreInProgress:
 		return true
+	case EtcdWaitsForRoom, EtcdDiskFull, EtcdDiskNotWritable, EtcdDataNotMounted, EtcdDataOfAnotherCluster:
+		// Such a host does not come back without an administrator.
+		return true
 	case HealthyOrphanVoter:
 		// The recovery host may be newer than the backup. Until its kubelet registers again, it has no Node.
 		return false

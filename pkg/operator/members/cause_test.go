@@ -9,12 +9,15 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
+func says(h factstest.Host, code facts.HostCode) factstest.Edit {
+	return factstest.Node(h, func(n *facts.Node) { n.Etcd.Cause, n.Etcd.CauseMessage = code, "the host's words" })
+}
+
 func TestConditionsSayAtOnceWhyAHostHasNoEtcd(t *testing.T) {
-	says := func(h factstest.Host, code facts.HostCode) factstest.Edit {
-		return factstest.Node(h, func(n *facts.Node) { n.Etcd.Cause, n.Etcd.CauseMessage = code, "the host's words" })
-	}
 	h := newHarness(t, operatorv1.Managed)
 	h.mustSee(factstest.Unhealthy(factstest.B, time.Second), says(factstest.B, facts.HostDisabled),
 		factstest.Waiting(factstest.D), says(factstest.D, facts.HostWaitsForRoom))
@@ -30,5 +33,20 @@ func TestConditionsSayAtOnceWhyAHostHasNoEtcd(t *testing.T) {
 	}
 	if got := h.condition("EtcdMembersDegraded").Reason; got != "UnhealthyMembers" {
 		t.Errorf("the reason is %s", got)
+	}
+}
+
+// After a restore every other host is disabled or waits, and then rejoins by itself.
+func TestWhileARestoredClusterGrowsBackOnlyHostsThatNeedHelpAreNamed(t *testing.T) {
+	var p pass.Pass
+	p.Snapshot = factstest.New(factstest.MemberGone(factstest.B, factstest.C),
+		says(factstest.B, facts.HostDisabled), says(factstest.C, facts.HostWaitsForRoom))
+	p.Etcd.Restore = observe.Found(&observe.Restore{Healthy: 1, Desired: 3})
+	h := newHarness(t, operatorv1.Managed)
+	if err := h.sync(p); err != nil {
+		t.Fatal(err)
+	}
+	if got := h.condition("EtcdMembersProgressing"); got.Reason != "EtcdWaitsForRoom" || strings.Contains(got.Message, "disabled") {
+		t.Errorf("got %+v", got)
 	}
 }

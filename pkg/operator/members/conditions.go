@@ -57,7 +57,8 @@ func withoutNode(s *facts.Snapshot) []reason.Finding {
 
 // memberConditions speak about the members. due are the findings that have lasted too long: it is not known whether a member
 // is healthy, or its Node is gone.
-func memberConditions(s *facts.Snapshot, due []reason.Finding) []operatorv1.OperatorCondition {
+func memberConditions(p *pass.Pass, due []reason.Finding) []operatorv1.OperatorCondition {
+	s := &p.Snapshot
 	view := facts.NewView(s)
 	var sick, moving []pass.Line
 	for _, m := range view.SortedMembers {
@@ -71,7 +72,7 @@ func memberConditions(s *facts.Snapshot, due []reason.Finding) []operatorv1.Oper
 	for _, node := range view.SortedNodes {
 		cause := membership.Cause(view, node)
 		switch {
-		case cause.Reason == "":
+		case cause.Reason == "", p.Etcd.GrowsBack() && !reason.ShownDuringRestore(cause.Reason):
 		case slices.ContainsFunc(view.SortedMembers, func(m *facts.HostedMember) bool { return m.Node == node && m.CountsAs() == facts.Unhealthy }):
 			sick = append(sick, pass.Say(cause)...)
 		default:

@@ -64,7 +64,7 @@ func (c *controller) conditions(p *pass.Pass, degraded, _ []pass.Line) []operato
 	}
 	var members []operatorv1.OperatorCondition
 	if p.Snapshot.MemberList.Holds() {
-		c.known, c.installation = memberConditions(&p.Snapshot, due), installation(facts.NewView(&p.Snapshot))
+		c.known, c.installation = memberConditions(p, due), installation(facts.NewView(&p.Snapshot))
 		members = c.known
 	} else {
 		members = unreadConditions(p, c.known, slices.ContainsFunc(own, func(l pass.Line) bool { return l.About == listIsUnknown }))
