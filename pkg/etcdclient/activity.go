@@ -1,15 +1,16 @@
 package etcdclient
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
-	"regexp"
-	"strconv"
+	"slices"
+
+	"github.com/prometheus/common/expfmt"
+	"github.com/prometheus/common/model"
 )
 
 // Activity is what a member does with its whole database, whoever has asked for it.
@@ -55,28 +56,28 @@ func (c *etcdConn) Activity(ctx context.Context) (Activity, error) {
 	return readActivity(answer.Body)
 }
 
-var longCalls = regexp.MustCompile(`^grpc_server_(started|handled)_total\{.*grpc_method="(Snapshot|HashKV|Defragment)".*\} (\d+)$`)
+var longCalls = []string{"Snapshot", "HashKV", "Defragment"}
 
-// readActivity reads metrics as Prometheus does. Each of them begins with 0 when etcd starts.
+// readActivity subtracts the handled calls from the started ones. Both counters begin at 0 when etcd starts.
 func readActivity(metrics io.Reader) (Activity, error) {
-	open := map[string]int{}
-	lines := bufio.NewScanner(metrics)
-	for lines.Scan() {
-		line := longCalls.FindStringSubmatch(lines.Text())
-		if line == nil {
-			continue
-		}
-		calls, err := strconv.Atoi(line[3])
-		if err != nil {
-			return Activity{}, err
-		}
-		if line[1] == "handled" {
-			calls = -calls
-		}
-		open[line[2]] += calls
+	parser := expfmt.NewTextParser(model.UTF8Validation)
+	families, err := parser.TextToMetricFamilies(metrics)
+	if err != nil {
+		return Activity{}, fmt.Errorf("parse metrics: %w", err)
 	}
-	if err := lines.Err(); err != nil || len(open) == 0 {
-		return Activity{}, errors.Join(errors.New("the metrics do not report which calls are open"), err)
+	open := map[string]float64{}
+	for name, sign := range map[string]float64{"grpc_server_started_total": 1, "grpc_server_handled_total": -1} {
+		for _, series := range families[name].GetMetric() {
+			for _, label := range series.GetLabel() {
+				if label.GetName() == "grpc_method" && slices.Contains(longCalls, label.GetValue()) {
+					// A series without a TYPE line is untyped; the other value is 0.
+					open[label.GetValue()] += sign * (series.GetCounter().GetValue() + series.GetUntyped().GetValue())
+				}
+			}
+		}
+	}
+	if len(open) == 0 {
+		return Activity{}, errors.New("the metrics do not report which calls are open")
 	}
 	return Activity{Reading: open["Snapshot"] > 0 || open["HashKV"] > 0, Defragmenting: open["Defragment"] > 0}, nil
 }

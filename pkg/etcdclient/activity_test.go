@@ -19,12 +19,15 @@ func TestWorkIsReadFromMetrics(t *testing.T) {
 		want    Activity
 		fails   bool
 	}{
-		"none since etcd started":           {metrics: other + started(0) + handled("OK", 0)},
-		"all have ended, one with an error": {metrics: handled("OK", 2) + handled("Canceled", 1) + other + started(3)},
-		"one goes on":                       {metrics: started(3) + handled("OK", 2), want: Activity{Reading: true}},
-		"a comparison":                      {metrics: strings.ReplaceAll(started(1), "Snapshot", "HashKV"), want: Activity{Reading: true}},
-		"a defragmentation":                 {metrics: strings.ReplaceAll(started(1), "Snapshot", "Defragment"), want: Activity{Defragmenting: true}},
-		"the metrics do not show it":        {metrics: other, fails: true},
+		"none since etcd started":            {metrics: other + started(0) + handled("OK", 0)},
+		"all have ended, one with an error":  {metrics: handled("OK", 2) + handled("Canceled", 1) + other + started(3)},
+		"one goes on":                        {metrics: started(3) + handled("OK", 2), want: Activity{Reading: true}},
+		"a comparison":                       {metrics: strings.ReplaceAll(started(1), "Snapshot", "HashKV"), want: Activity{Reading: true}},
+		"a defragmentation":                  {metrics: strings.ReplaceAll(started(1), "Snapshot", "Defragment"), want: Activity{Defragmenting: true}},
+		"counters with a type":               {metrics: "# TYPE grpc_server_started_total counter\n" + started(1), want: Activity{Reading: true}},
+		"a million, as Prometheus writes it": {metrics: strings.ReplaceAll(started(7), " 7", " 1e+06") + handled("OK", 999999), want: Activity{Reading: true}},
+		"the answer is cut off":              {metrics: started(3) + handled("OK", 3)[:40], fails: true},
+		"the metrics do not show it":         {metrics: other, fails: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := readActivity(strings.NewReader(test.metrics))
