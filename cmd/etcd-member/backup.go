@@ -46,7 +46,10 @@ The data of a member that is cut off may be old: then the names of the files say
 			}
 			folder := arguments[0]
 			if hourly {
-				go space.Keep(command.Context(), c.TLS, c.Endpoint, c.Log)
+				go space.Run(command.Context(), space.Config{
+					Endpoint: c.Endpoint, TLS: c.TLS, Now: c.Now, Log: c.Log,
+					DiskFree: func(ctx context.Context) (int64, error) { return space.DiskFree(ctx, c.DataDirectory, c.TLS) },
+				})
 				c.Restore = func(ctx context.Context, b backup.Backup, to string) error {
 					return restore.Try(ctx, restore.Config{HostFolder: host, TLS: c.TLS}, b, to)
 				}

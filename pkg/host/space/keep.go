@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
+	"math"
 	"slices"
 	"time"
 
@@ -15,41 +17,72 @@ import (
 
 const (
 	checkEvery = time.Minute
-	// hurry is the time between two checks while etcd is full. It is also how long clients keep the past that they have seen.
-	hurry = 5 * time.Second
+	// hurry is the time between two checks while etcd is full, and turnInterval while hosts free space.
+	hurry        = 5 * time.Second
+	turnInterval = 2 * time.Second
 	// patience is how long a member may write its database anew.
 	patience = 15 * time.Minute
 	// rest is the time after a defragmentation that failed. Each attempt stalls the member, and may fill its disk.
 	rest = 5 * time.Minute
+	// flushes is how often a compaction request is repeated. That deletes nothing more, but forces a commit: bbolt counts
+	// freed pages only some commits later, and a full etcd makes none by itself.
+	flushes = 3
 )
+
+// Config says for which member space is freed.
+type Config struct {
+	// Endpoint is a client URL of the member on this host, and TLS are the files to connect to it.
+	Endpoint string
+	TLS      etcdclient.TLSFiles
+	// DiskFree returns how many bytes are free on the disk with the member's data.
+	DiskFree func(context.Context) (int64, error)
+	// Now is the clock by which compactions are paced.
+	Now func() time.Time
+	Log io.Writer
+}
 
 // keeper frees space for the member at an endpoint on this host.
 type keeper struct {
-	client   *etcdclient.Client
-	endpoint string
-	log      io.Writer
-	// revision is etcd's revision at the last check that found it full; 0 for none.
-	revision int64
+	client      *etcdclient.Client
+	endpoint    string
+	diskFree    func(context.Context) (int64, error)
+	now         func() time.Time
+	log         *slog.Logger
+	compactions defrag.Compactions
+	// compacted is the revision of the last compaction, and flushes how often its request is yet to be repeated.
+	compacted int64
+	flushes   int
 	// logged is the last step in the log. No defragmentation begins before retryAt.
 	logged  defrag.RoomStep
 	retryAt time.Time
 }
 
-// Keep frees space for the member at an endpoint whenever etcd is full, until ctx ends.
+// Keep is Run for a caller that knows that the member's disk has room for a copy of the database.
 func Keep(ctx context.Context, files etcdclient.TLSFiles, endpoint string, log io.Writer) {
-	k := &keeper{client: etcdclient.New(etcdclient.Config{TLS: files}), endpoint: endpoint, log: log}
+	enough := func(context.Context) (int64, error) { return math.MaxInt64, nil }
+	Run(ctx, Config{Endpoint: endpoint, TLS: files, DiskFree: enough, Now: time.Now, Log: log})
+}
+
+// Run frees space for the member whenever etcd is full, until ctx ends.
+func Run(ctx context.Context, c Config) {
+	k := &keeper{
+		client: etcdclient.New(etcdclient.Config{TLS: c.TLS}), endpoint: c.Endpoint, diskFree: c.DiskFree, now: c.Now,
+		log: slog.New(slog.NewTextHandler(c.Log, nil)),
+	}
 	defer k.client.Close()
 	for ctx.Err() == nil {
-		pause := checkEvery
-		full, err := k.takeStep(ctx)
-		if full {
-			pause = hurry
-		}
-		if full && err != nil {
-			fmt.Fprintf(log, "etcd is full, and stays so: %v\n", err)
+		interval := checkEvery
+		switch full, err := k.takeStep(ctx); {
+		case full && err != nil:
+			k.log.Error("etcd is full, and stays so", "error", err)
+			interval = hurry
+		case full && (k.flushes > 0 || k.logged == defrag.MakeRoom || k.logged == defrag.WaitForTurn):
+			interval = turnInterval
+		case full:
+			interval = hurry
 		}
 		select {
-		case <-time.After(pause):
+		case <-time.After(interval):
 		case <-ctx.Done():
 		}
 	}
@@ -59,12 +92,16 @@ func Keep(ctx context.Context, files etcdclient.TLSFiles, endpoint string, log i
 func (k *keeper) takeStep(ctx context.Context) (full bool, err error) {
 	list, err := k.client.MemberList(ctx, []string{k.endpoint})
 	if err != nil {
-		return false, err
+		// A member that has just defragmented, or lost its leader, may not answer. The alarm has not gone for that.
+		return k.logged != "", err
 	}
 	alarms, err := k.client.OutOfSpace(ctx, list)
+	if err != nil {
+		return k.logged != "", err
+	}
 	if len(alarms) == 0 {
-		k.revision, k.logged = 0, ""
-		return false, err
+		k.logged = ""
+		return false, nil
 	}
 	probes, err := k.client.Probe(ctx, list)
 	if err != nil {
@@ -77,25 +114,24 @@ func (k *keeper) takeStep(ctx context.Context) (full bool, err error) {
 			own = &probes[i]
 		}
 		if !p.Learner {
-			voters = append(voters, defrag.Database{
-				Member: p.ID, Healthy: p.Err == nil,
-				Bytes: p.Status.DatabaseBytes, Used: p.Status.DatabaseUsed, Limit: p.Status.DatabaseLimit,
-			})
+			voters = append(voters, databaseOf(&p))
 		}
 	}
 	if own == nil {
 		return false, nil
 	}
-	// API servers compact as well, but write down before that they do.
-	if k.revision > 0 {
-		if err := k.client.Compact(ctx, k.endpoint, k.revision); err != nil {
-			return true, err
+	if err := k.compact(ctx, own); err != nil {
+		return true, err
+	}
+	step := defrag.StepOfHost(list.AnsweredBy, voters)
+	var details []any
+	if step == defrag.MakeRoom {
+		if err := k.checkDisk(ctx, own.Status.DatabaseUsed); err != nil {
+			step, details = defrag.WaitForDisk, []any{"cause", err}
 		}
 	}
-	k.revision = own.Status.Revision
-	step := defrag.StepOfHost(list.AnsweredBy, voters)
 	if step != k.logged {
-		fmt.Fprintln(k.log, "etcd is full:", step)
+		k.log.Warn("etcd is full: "+string(step), details...)
 		k.logged = step
 	}
 	switch step {
@@ -108,6 +144,44 @@ func (k *keeper) takeStep(ctx context.Context) (full bool, err error) {
 		}
 	}
 	return true, err
+}
+
+// compact compacts the history when that is due. API servers cannot do it now: they write to etcd before they compact.
+func (k *keeper) compact(ctx context.Context, own *etcdclient.Probe) error {
+	if !databaseOf(own).NeedsCompaction() {
+		k.flushes = 0
+		return nil
+	}
+	switch revision := k.compactions.Due(k.now(), own.Status.Revision); {
+	case revision > 0 && revision != k.compacted:
+		k.compacted, k.flushes = revision, flushes
+	case k.flushes > 0:
+		k.flushes--
+	case revision == 0:
+		return nil
+	}
+	return k.client.Compact(ctx, k.endpoint, k.compacted)
+}
+
+func databaseOf(p *etcdclient.Probe) defrag.Database {
+	return defrag.Database{
+		Member: p.ID, Healthy: p.Err == nil,
+		Bytes: p.Status.DatabaseBytes, Used: p.Status.DatabaseUsed, Limit: p.Status.DatabaseLimit,
+	}
+}
+
+// checkDisk returns an error unless the disk has room to defragment a database with so many bytes in use.
+func (k *keeper) checkDisk(ctx context.Context, used int64) error {
+	free, err := k.diskFree(ctx)
+	need := defrag.DiskNeeded(used)
+	switch {
+	case err != nil:
+		return fmt.Errorf("%w; if `df /var/lib/etcd` shows %d MiB free, run `etcdctl defrag --endpoints=%s` on this host",
+			err, need>>20+1, k.endpoint)
+	case free < need:
+		return fmt.Errorf("the disk with /var/lib/etcd has %d MiB free and needs %d; free space on it", free>>20, need>>20+1)
+	}
+	return nil
 }
 
 func (k *keeper) defragment(ctx context.Context, list *etcdclient.MemberList, leader facts.MemberID) error {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -48,6 +49,19 @@ func TestAFullEtcdAcceptsWritesAgain(t *testing.T) {
 	}
 	if err := write(); !errors.Is(rpctypes.Error(err), rpctypes.ErrNoSpace) {
 		t.Fatalf("etcd is not full: %v", err)
+	}
+	// The hosts would wait a minute before they compact; another test covers that. Each request makes its member commit,
+	// and free pages are counted only some commits later.
+	for _, h := range slices.Repeat(c.hosts, 4) {
+		if err := c.withKV(t, h, func(kv pb.KVClient) error {
+			current, err := kv.Range(t.Context(), &pb.RangeRequest{Key: []byte("large"), KeysOnly: true})
+			if err == nil {
+				_, err = kv.Compact(t.Context(), &pb.CompactionRequest{Revision: current.Header.Revision, Physical: true})
+			}
+			return err
+		}); err != nil && !errors.Is(err, rpctypes.ErrCompacted) {
+			t.Fatal(err)
+		}
 	}
 	// A member that was removed has left its alarm.
 	if err := c.at(t, c.hosts[1], func(conn *grpc.ClientConn) error {

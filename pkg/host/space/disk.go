@@ -1,0 +1,42 @@
+package space
+
+import (
+	"context"
+	"fmt"
+	"os"
+
+	"golang.org/x/sys/unix"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+)
+
+// DiskFree returns how many bytes are free on the disk with the member's data. Older pod manifests do not mount the
+// data directory in this container; then the etcd-readyz container on this host is asked.
+func DiskFree(ctx context.Context, dataDirectory string, files etcdclient.TLSFiles) (int64, error) {
+	if database := start.DatabaseIn(dataDirectory); isThere(database) {
+		var disk unix.Statfs_t
+		if err := unix.Statfs(database, &disk); err != nil {
+			return 0, fmt.Errorf("read the free space of %s: %w", dataDirectory, err)
+		}
+		return int64(disk.Bavail) * disk.Bsize, nil
+	}
+	config, err := files.Load()
+	if err != nil {
+		return 0, err
+	}
+	status, err := serve.AskStatus(ctx, "127.0.0.1", config)
+	if err != nil {
+		return 0, err
+	}
+	if status.FreeBytes == nil {
+		return 0, fmt.Errorf("the etcd-readyz container does not report the free space of %s", dataDirectory)
+	}
+	return *status.FreeBytes, nil
+}
+
+func isThere(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
