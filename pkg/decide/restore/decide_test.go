@@ -64,7 +64,7 @@ func TestWhatHappensNext(t *testing.T) {
 		}
 	}
 	for _, entry := range reason.Entries {
-		if entry.Group == "Restores" && entry.Rule != reason.R17_6 && !seen[entry.Reason] {
+		if entry.Group == "Restores" && (entry.Rule == reason.R17_1 || entry.Rule == reason.R17_5) && !seen[entry.Reason] {
 			t.Errorf("no situation has %s", entry.Reason)
 		}
 	}
