@@ -171,7 +171,8 @@ func programs(ctx context.Context) (string, error) {
 }
 
 func newBuild() *cobra.Command {
-	return &cobra.Command{
+	var version string
+	build := &cobra.Command{
 		Use:   "build",
 		Short: "Build the parts that `up` needs, where they are not up to date",
 		Args:  noArguments,
@@ -182,10 +183,15 @@ func newBuild() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if err := provideEtcd(ctx, &session.Options{Programs: folder}, version); err != nil {
+				return err
+			}
 			fmt.Println("all parts are in", folder)
 			return nil
 		},
 	}
+	build.Flags().StringVar(&version, "etcd-version", "", "also build this version of etcd, into etcd-VERSION beside the parts")
+	return build
 }
 
 func isTerminal(file *os.File) bool {
