@@ -1,3 +1,3 @@
-// Package wal reads etcd's write-ahead log, and changes a copy of it for a restore. etcd's own
-// package for that would bring its whole server into the program that runs on hosts.
+// Package wal reads etcd's write-ahead log (WAL), and changes a copy of it for a restore. etcd's own package does all
+// reading and writing, so a WAL that is readable here is readable for etcd.
 package wal

@@ -3,145 +3,133 @@ package wal
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/client/pkg/v3/fileutil"
+	etcdwal "go.etcd.io/etcd/server/v3/storage/wal"
+	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
+	"go.etcd.io/raft/v3/raftpb"
+	"go.uber.org/zap"
 )
 
-// Files returns the files of the log in a data directory, the oldest first.
+// ErrDamaged means that etcd cannot use the WAL. Any other error of this package says nothing about its contents.
+var ErrDamaged = errors.New("the WAL is damaged")
+
+func folderIn(directory string) string { return filepath.Join(directory, "member", "wal") }
+
+// Files returns the files of the WAL in a data directory, the oldest first.
 func Files(directory string) (paths []string, err error) {
-	folder := filepath.Join(directory, "member", "wal")
-	entries, err := os.ReadDir(folder)
+	entries, err := os.ReadDir(folderIn(directory))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("list the log of etcd: %w", err)
 	}
 	for _, e := range entries {
 		if filepath.Ext(e.Name()) == ".wal" {
-			paths = append(paths, filepath.Join(folder, e.Name()))
+			paths = append(paths, filepath.Join(folderIn(directory), e.Name()))
 		}
 	}
 	return paths, nil
 }
 
-// IDs returns the ids of member and cluster with which each file of the log begins. They are zero if their checksum does not hold:
-// a flipped bit would make them those of another cluster. An error is one of the file system.
+// IDs returns the IDs of member and cluster with which each file of the WAL begins. They are zero if their checksum
+// does not hold: a flipped bit would make them those of another cluster. An error is one of the file system.
 func IDs(path string) (ids pb.Metadata, err error) {
-	opened, err := os.Open(path)
+	file, err := os.Open(path)
 	if err != nil {
 		return ids, fmt.Errorf("open the log of etcd: %w", err)
 	}
-	defer opened.Close()
-	head, err := io.ReadAll(io.LimitReader(opened, sector))
-	if err != nil {
+	defer file.Close()
+	var record walpb.Record
+	decoder := etcdwal.NewDecoder(fileutil.NewFileReader(file))
+	if err = decoder.Decode(&record); err == nil && record.Type == etcdwal.CrcType {
+		decoder.UpdateCRC(record.Crc)
+		err = decoder.Decode(&record)
+	}
+	if isOfFileSystem(err) {
 		return ids, fmt.Errorf("read the log of etcd: %w", err)
 	}
-	f := file{content: head}
-	kind, data, err := f.next()
-	if err == nil && kind == recordChecksum {
-		kind, data, err = f.next()
-	}
-	if err != nil || kind != recordMetadata || ids.Unmarshal(data) != nil {
+	if err != nil || record.Type != etcdwal.MetadataType || ids.Unmarshal(record.Data) != nil {
 		return pb.Metadata{}, nil
 	}
 	return ids, nil
 }
 
-// GoOnAlone prepares a log for etcd --force-new-cluster. No etcd may run on the directory.
-//
-// It commits all entries, as the member would if it won an election. etcd would drop those after the commit index. But that index
-// lags on the disk: the last writes that clients saw succeed are among those entries.
-//
-// It also keeps the member in the cluster, and makes it a voter. Otherwise etcd would not start.
-func GoOnAlone(directory string) error {
+func isOfFileSystem(err error) bool { return errors.As(err, new(*fs.PathError)) }
+
+// Log is what etcd would load from a WAL.
+type Log struct {
+	raftpb.HardState
+	// SnapshotIndex is where etcd begins to read. The database must have the entries up to there.
+	SnapshotIndex, LastIndex uint64
+	// Headless: the newest file has lost its beginning. etcd would take it for an empty file and overwrite it.
+	Headless bool
+
+	member   uint64
+	snapshot walpb.Snapshot
+	entries  []raftpb.Entry
+}
+
+// Read reads a WAL as etcd does when it starts, and changes nothing. A half-written last record is not an error.
+func Read(directory string) (l Log, err error) {
 	paths, err := Files(directory)
 	if err != nil || len(paths) == 0 {
+		return l, err
+	}
+	newest, err := IDs(paths[len(paths)-1])
+	if err != nil {
+		return l, err
+	}
+	l.Headless = newest.NodeID == 0
+	if err = l.load(folderIn(directory)); err != nil && !isOfFileSystem(err) {
+		err = fmt.Errorf("%w: %w", ErrDamaged, err)
+	}
+	return l, err
+}
+
+func (l *Log) load(folder string) (err error) {
+	// No checksum covers a record's type, and etcd panics if a record does not match its type.
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("%v", cause)
+		}
+	}()
+	snapshots, err := etcdwal.ValidSnapshotEntries(zap.NewNop(), folder)
+	if err != nil {
 		return err
 	}
-	var l log
-	var f file
-	for _, path := range paths {
-		f = file{checksum: f.checksum}
-		if f.content, err = os.ReadFile(path); err == nil {
-			err = l.read(&f)
-		}
-		if err != nil {
-			return fmt.Errorf("read %s of etcd's log: %w", filepath.Base(path), err)
+	for _, s := range snapshots {
+		if s.Index > l.snapshot.Index {
+			l.snapshot = s
 		}
 	}
-	for _, e := range l.tail {
-		if e.removes == l.member {
-			e.data = encode(entryNormal, e.term, e.index)
-		}
-		f.add(recordEntry, e.data)
-		l.term, l.commit = max(l.term, e.term), e.index
+	w, err := etcdwal.OpenForRead(zap.NewNop(), folder, l.snapshot)
+	if err != nil {
+		return err
 	}
-	// etcd ignores the promotion of a voter.
-	promotion := encodeWith(fmt.Appendf(nil, `{"id":%d,"isPromote":true}`, l.member), 0, changeAdd, l.member)
-	f.add(recordEntry, encodeWith(promotion, entryChange, l.term, l.commit+1))
-	f.add(recordState, encode(l.term, l.vote, l.commit+1))
-	return os.WriteFile(paths[len(paths)-1], f.content, 0o600)
-}
-
-// log is what the records say together.
-type log struct {
-	member             uint64
-	term, vote, commit uint64
-	// tail are the entries after the commit index.
-	tail []entry
-}
-
-type entry struct {
-	term, index uint64
-	// removes is the id of the member that the entry removes, or 0.
-	removes uint64
-	data    []byte
-}
-
-// The types of entries, and of changes of the members.
-const (
-	entryNormal, entryChange = 0, 1
-	changeAdd, changeRemove  = 0, 1
-)
-
-func (l *log) read(f *file) error {
-	for {
-		kind, data, err := f.next()
-		if errors.Is(err, io.EOF) {
-			return nil
-		}
-		if err == nil {
-			err = l.take(kind, data)
-		}
-		if err != nil {
-			return err
-		}
+	var metadata []byte
+	// etcd starts without the record of the first, empty snapshot.
+	if metadata, l.HardState, l.entries, err = w.ReadAll(); err != nil && !errors.Is(err, etcdwal.ErrSnapshotNotFound) {
+		return err
 	}
-}
-
-func (l *log) take(kind uint64, data []byte) (err error) {
-	var m message
-	switch kind {
-	case recordMetadata:
-		m, err = parse(data, 3)
-		l.member = m.numbers[1]
-	case recordState:
-		m, err = parse(data, 4)
-		l.term, l.vote, l.commit = m.numbers[1], m.numbers[2], m.numbers[3]
-		l.tail = slices.DeleteFunc(l.tail, func(e entry) bool { return e.index <= l.commit })
-	case recordEntry:
-		m, err = parse(data, 4)
-		e := entry{term: m.numbers[2], index: m.numbers[3], data: data}
-		if m.numbers[1] == entryChange {
-			if change, err := parse(m.bytes, 4); err == nil && change.numbers[2] == changeRemove {
-				e.removes = change.numbers[3]
-			}
-		}
-		// A new leader replaces entries by writing their index again.
-		l.tail = append(slices.DeleteFunc(l.tail, func(old entry) bool { return old.index >= e.index }), e)
+	var ids pb.Metadata
+	if err := ids.Unmarshal(metadata); err != nil {
+		return err
 	}
-	return err
+	if len(l.entries) > 0 && l.entries[0].Term < l.snapshot.Term {
+		// A later leader has replaced these entries, but ReadAll misses that if it happened before the snapshot.
+		l.entries = nil
+	}
+	l.member, l.SnapshotIndex, l.LastIndex = ids.NodeID, l.snapshot.Index, l.snapshot.Index+uint64(len(l.entries))
+	// A hard state that is read as an entry has a member ID or zero as its term.
+	var term uint64
+	for _, e := range l.entries {
+		if e.Term < max(term, 1) || e.Term > l.Term+1<<32 {
+			return fmt.Errorf("entry %d has term %d", e.Index, e.Term)
+		}
+		term = e.Term
+	}
+	return nil
 }

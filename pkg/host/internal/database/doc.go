@@ -6,4 +6,5 @@
 //	walk.go    starts the child and hands its keys to the caller
 //	child.go   the child: the only code that calls bbolt
 //	schema.go  what etcd stores in the buckets, and whether that is intact
+//	hash.go    the hash by which members compare their data
 package database

@@ -54,25 +54,41 @@ func AppliedIndex(ctx context.Context, path string) (index uint64, err error) {
 
 // Check reads a member's whole database and decodes what etcd decodes when it starts. It accepts buckets and keys that
 // it does not know. A changed value is not found here: the file has no checksums.
-func Check(ctx context.Context, path string) error {
-	var changes, applied bool
+func Check(ctx context.Context, path string) (State, error) {
+	s := State{Revision: 1, Compacted: -1, path: path, live: map[string][revisionLength]byte{}}
+	var applied bool
 	err := Walk(ctx, path, func(bucket string, key, value []byte) error {
 		if bucket == "key" {
-			changes = true
-			_, err := ParseChange(key, value)
+			c, err := ParseChange(key, value)
+			if err != nil {
+				return err
+			}
+			if s.Revision = c.Revision; c.Deleted {
+				delete(s.live, string(c.Key))
+			} else {
+				s.live[string(c.Key)] = [revisionLength]byte(key)
+			}
+			return nil
+		}
+		switch bucket + "/" + string(key) {
+		case "meta/" + appliedKey:
+			applied = true
+		case "meta/finishedCompactRev", "meta/scheduledCompactRev":
+			c, err := ParseChange(value, nil)
+			s.Compacted = max(s.Compacted, c.Revision)
 			return err
 		}
-		applied = applied || bucket == "meta" && string(key) == appliedKey
 		if !isIntact(bucket, string(key), value) {
 			return fmt.Errorf("cannot decode key %.40q of bucket %s", key, bucket)
 		}
 		return nil
 	})
-	if err == nil && changes && !applied {
+	if err == nil && len(s.live) > 0 && !applied {
 		// etcd would apply its WAL a second time.
-		return fmt.Errorf("%w: it has keys, but no %s", ErrDamaged, appliedKey)
+		err = fmt.Errorf("%w: it has keys, but no %s", ErrDamaged, appliedKey)
 	}
-	return err
+	s.Revision = max(s.Revision, s.Compacted)
+	return s, err
 }
 
 var version = regexp.MustCompile(`^3\.\d+\.\d+`)
@@ -91,9 +107,6 @@ func isIntact(bucket, key string, value []byte) bool {
 	switch bucket + "/" + key {
 	case "meta/" + appliedKey, "meta/term":
 		return len(value) == 8
-	case "meta/finishedCompactRev", "meta/scheduledCompactRev":
-		_, err := ParseChange(value, nil)
-		return err == nil
 	case "meta/confState", "cluster/downgrade":
 		return json.Valid(value)
 	case "meta/storageVersion", "cluster/clusterVersion":

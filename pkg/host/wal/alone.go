@@ -1,0 +1,87 @@
+package wal
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+
+	etcdwal "go.etcd.io/etcd/server/v3/storage/wal"
+	"go.etcd.io/raft/v3/raftpb"
+	"go.uber.org/zap"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/host/internal/database"
+)
+
+// maxLost bounds the entries that the database may be ahead of the WAL. A larger number is itself damaged.
+const maxLost = 1 << 20
+
+// GoOnAlone prepares a WAL for etcd --force-new-cluster. No etcd may run on the directory.
+//
+// It commits all entries, as the member would if it won an election. etcd would drop those after the commit index. But
+// that index lags on the disk: the last writes that clients saw succeed are among those entries.
+//
+// It also keeps the member in the cluster, and makes it a voter. Otherwise etcd would not start.
+func GoOnAlone(directory string) error {
+	if paths, err := Files(directory); err != nil || len(paths) == 0 {
+		return err
+	}
+	l, err := Read(directory)
+	if err != nil {
+		return err
+	}
+	applied, err := database.AppliedIndex(context.Background(), filepath.Join(directory, "member", "snap", "db"))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	if l.Headless || l.Commit > max(l.LastIndex, applied) || applied > l.LastIndex+maxLost {
+		return fmt.Errorf("%w: entries after %d are missing", ErrDamaged, l.LastIndex)
+	}
+	entries, err := l.entriesAlone(applied)
+	if err != nil {
+		return err
+	}
+	if !etcdwal.Repair(zap.NewNop(), folderIn(directory)) {
+		return errors.New("cannot remove a half-written record from the WAL; check that the disk is writable and not full")
+	}
+	w, err := etcdwal.Open(zap.NewNop(), folderIn(directory), l.snapshot)
+	if err != nil {
+		return fmt.Errorf("open the WAL: %w", err)
+	}
+	// It takes new records only after it has been read.
+	if _, _, _, err = w.ReadAll(); err == nil {
+		last := entries[len(entries)-1]
+		err = w.Save(raftpb.HardState{Term: last.Term, Vote: l.Vote, Commit: last.Index}, entries)
+	}
+	if err := errors.Join(err, w.Close()); err != nil {
+		return fmt.Errorf("append to the WAL: %w", err)
+	}
+	return nil
+}
+
+// entriesAlone returns what replaces the entries after the commit index.
+func (l Log) entriesAlone(applied uint64) (entries []raftpb.Entry, err error) {
+	term := l.Term
+	for _, e := range l.entries {
+		if e.Index <= l.Commit {
+			continue
+		}
+		var change raftpb.ConfChange
+		if e.Type == raftpb.EntryConfChange && change.Unmarshal(e.Data) == nil &&
+			change.Type == raftpb.ConfChangeRemoveNode && change.NodeID == l.member {
+			e = raftpb.Entry{Term: e.Term, Index: e.Index}
+		}
+		entries, term = append(entries, e), max(term, e.Term)
+	}
+	// The database has changes that the WAL lost. etcd would skip new entries with their indexes.
+	next := l.LastIndex + 1
+	for ; next <= applied; next++ {
+		entries = append(entries, raftpb.Entry{Term: term, Index: next})
+	}
+	// etcd ignores the promotion of a voter.
+	promotion, err := (&raftpb.ConfChange{
+		Type: raftpb.ConfChangeAddNode, NodeID: l.member, Context: fmt.Appendf(nil, `{"id":%d,"isPromote":true}`, l.member),
+	}).Marshal()
+	return append(entries, raftpb.Entry{Type: raftpb.EntryConfChange, Term: term, Index: next, Data: promotion}), err
+}
