@@ -26,9 +26,19 @@ func startCommand() *cobra.Command {
 			if err != nil {
 				return fmt.Errorf("find etcd: %w", err)
 			}
+			var checks start.Checks
+			c.Prepare = func(decided start.Checks) { checks = decided }
 			c.Start = func(environment map[string]string) error {
 				// Priority belongs to a thread, and the one that calls becomes etcd.
 				runtime.LockOSThread()
+				if checks.SkipInitial {
+					etcd = withoutInitialCheck(etcd)
+				}
+				if checks.CompareLater {
+					if err := compareLater(c, environment["ETCD_ADVERTISE_CLIENT_URLS"]); err != nil {
+						fmt.Fprintln(c.Log, err)
+					}
+				}
 				if err := start.RaisePriority(); err != nil {
 					fmt.Fprintln(c.Log, err)
 				}
@@ -44,7 +54,7 @@ func startCommand() *cobra.Command {
 	flags.StringVar(&c.DataDirectory, "data-dir", dataDirectory, "etcd's data directory")
 	flags.StringVar(&c.HostFolder, "host-dir", "", "folder with what the host remembers; not on the disk of the data")
 	addTLS(flags, &c.TLS)
-	flags.StringVar(&c.Logs, "logs", "/var/log/pods/openshift-etcd_etcd-*/etcd/*.log", "pattern for the logs of this container, which say how etcd ended")
+	flags.StringVar(&c.Logs, "logs", "", "has no effect: damage is found by checking the data")
 	flags.StringVar(&c.Probes, "probes", "127.0.0.1:9977", "where the pod's probes are answered until etcd does it")
 	flags.StringSliceVar(&c.Listen, "listen", []string{":2379", ":2380"}, "addresses that must be free before etcd starts")
 	require(command, "name", "host-dir", "cert", "key", "cacert")

@@ -1,65 +1,142 @@
 package start
 
 import (
+	"cmp"
 	"context"
-	"io"
-	"os"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
 	"path/filepath"
-	"regexp"
-	"slices"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/internal/database"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
-// damage matches the last log lines of an etcd that cannot use its data: its raft log lacks acknowledged entries at the end or was
-// changed, or the database is gone or unreadable. Only the leader may know of missing entries, so no check of the data finds them.
-// Text from clients can appear in the container's log too. It begins a line only where the container runtime splits a long one;
-// that costs a needless report.
-var damage = regexp.MustCompile(`(?m)^(?:\S+ std(?:out|err) [FP] )?(?:panic: assertion failed: Page|fatal error: fault|` +
-	`\{"level":"(?:panic|fatal)".*(?:Was the raft log corrupted|state\.commit \d+ is out of range|crc mismatch|invalid database|failed to find database snapshot))`)
+// Markers in the member directory record damage that etcd would start with, and that only other members may be able to
+// show. They move aside with the data.
+const (
+	lostEndFile = "lost-end"
+	differsFile = "differs"
+)
 
-// lostEnd are those for missing entries.
-var lostEnd = regexp.MustCompile(`Was the raft log corrupted|state\.commit \d+ is out of range`)
-
-// lostEndFile, beside a log, says that its end is missing.
-const lostEndFile = "lost-end"
-
-// isDamaged reports whether etcd has ended since its data are damaged. The start after that finds only a report in the logs, and tries the
-// data again: the disk may have been at fault. But a voter that has forgotten what it acknowledged must not vote again.
-func (c Config) isDamaged(ctx context.Context) bool {
-	mark := filepath.Join(c.DataDirectory, memberFolder, lostEndFile)
-	if files.Exists(mark) {
-		return true
-	}
-	words := wordsOfDamage(c.Logs)
-	if lostEnd.Match(words) {
-		// If the disk cannot be written, etcd cannot vote either.
-		_ = files.Replace(ctx, mark, nil)
-	}
-	return words != nil
+var markers = map[string]string{
+	lostEndFile: "the WAL has lost entries that the member may have acknowledged",
+	differsFile: "the database differs from that of a majority of the voters",
 }
 
-// lastWords is how much of the end of a log has them.
-const lastWords = 1 << 20
+// errDamaged stops a start: etcd must not run on this data.
+var errDamaged = errors.New("the data is damaged")
 
-// wordsOfDamage returns the last words of the etcd that ran here last if it ended since its data are damaged, else nil. logs is a
-// pattern for the logs of the container, each of which has one run. The newest is this one.
-func wordsOfDamage(logs string) []byte {
-	paths, _ := filepath.Glob(logs)
-	slices.SortFunc(paths, func(a, b string) int { return modified(b).Compare(modified(a)) })
-	for _, path := range paths[:min(2, len(paths))] {
-		file, err := os.Open(path)
-		if err != nil {
-			continue
-		}
-		if info, err := file.Stat(); err == nil && info.Size() > lastWords {
-			_, _ = file.Seek(-lastWords, io.SeekEnd)
-		}
-		text, _ := io.ReadAll(file)
-		_ = file.Close()
-		if words := damage.Find(text); words != nil {
-			return words
+// Checks says how the data is compared with that of the other members once etcd starts.
+type Checks struct {
+	// SkipInitial turns off etcd's InitialCorruptCheck. It exits if any peer differs, even if that peer is the damaged
+	// one, and it delays the start.
+	SkipInitial bool
+	// CompareLater asks for CompareRunning beside etcd.
+	CompareLater bool
+}
+
+// noteDamage adds what is known about damage to a Situation. broken is the data that inspect has refused in this process.
+// Without a marker that counts only while the cluster answers: otherwise etcd may as well try.
+func (c Config) noteDamage(s *Situation, broken Data) {
+	if s.Data.Condition != Readable || s.List != nil && s.List.ClusterID != s.Data.Cluster {
+		return
+	}
+	for _, name := range []string{differsFile, lostEndFile} {
+		if path := filepath.Join(c.DataDirectory, memberFolder, name); files.Exists(path) {
+			s.Damage = fmt.Sprintf("%s (see %s)", markers[name], path)
 		}
 	}
-	return nil
+	if s.Damage != "" || s.List != nil && s.Data == broken {
+		s.Data.Condition = Damaged
+	}
 }
+
+// mark records damage for all later starts, and returns errDamaged with the evidence.
+func (c Config) mark(ctx context.Context, name, evidence string) error {
+	if err := files.Replace(ctx, filepath.Join(c.DataDirectory, memberFolder, name), []byte(evidence+"\n")); err != nil {
+		return fmt.Errorf("record that %s: %w", markers[name], err)
+	}
+	return fmt.Errorf("%w: %s: %s", errDamaged, markers[name], evidence)
+}
+
+// inspect checks the files of a member before etcd starts on them (R12.2). Nothing tells how etcd last exited, and bits
+// also flip while it is stopped, so every start checks. If the cluster may need this member for quorum, only the check
+// that cannot come later is made: a member that has forgotten entries must not vote.
+func (c Config) inspect(ctx context.Context, client *etcdclient.Client, s Situation) (Checks, error) {
+	spare := s.List != nil && othersAreQuorum(*s.List, s.Data.Member)
+	unverified := Checks{SkipInitial: !spare, CompareLater: true}
+	// The WAL is read last: the previous etcd may still be writing, and both other numbers must not be newer.
+	var acknowledged etcdclient.Acknowledged
+	if spare {
+		var err error
+		if acknowledged, err = client.Acknowledged(ctx, *s.List, s.Data.Member); err != nil {
+			c.logger().Warn("Cannot ask the leader how far the WAL must reach", "error", err)
+		}
+	}
+	path := DatabaseIn(c.DataDirectory)
+	applied, err := database.AppliedIndex(ctx, path)
+	if errors.Is(err, database.ErrInUse) {
+		return unverified, nil
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		err = nil
+	}
+	log, unread := wal.Read(c.DataDirectory)
+	if evidence := lostEnd(log, applied, acknowledged); unread == nil && evidence != "" {
+		return Checks{}, c.mark(ctx, lostEndFile, evidence)
+	}
+	if !spare {
+		return unverified, nil
+	}
+	err = errors.Join(err, unread)
+	// etcd can finish the installation of a snapshot that the leader has sent.
+	received := filepath.Join(filepath.Dir(path), fmt.Sprintf("%016x.snap.db", log.SnapshotIndex))
+	if err == nil && applied < log.SnapshotIndex {
+		if files.Exists(received) {
+			return unverified, nil
+		}
+		err = fmt.Errorf("%w: it ends at entry %d, and the WAL begins after entry %d",
+			database.ErrDamaged, applied, log.SnapshotIndex)
+	}
+	var state database.State
+	if err == nil {
+		state, err = database.Check(ctx, path)
+	}
+	if errors.Is(err, database.ErrDamaged) || errors.Is(err, wal.ErrDamaged) {
+		return Checks{}, fmt.Errorf("%w: %w", errDamaged, err)
+	}
+	if err != nil {
+		c.logger().Warn("Cannot check the data; etcd starts on it", "error", err)
+		return unverified, nil
+	}
+	result, err := c.compare(ctx, client, *s.List, s.Data.Member, state.Revision, state.Hash)
+	if result == agrees {
+		return Checks{SkipInitial: true}, nil
+	}
+	return unverified, err
+}
+
+// lostEnd returns the evidence that a WAL has lost its end; empty if there is none. applied is the last entry in the
+// database. A leader of an earlier term proves nothing: its successor may have replaced the acknowledged entries.
+func lostEnd(log wal.Log, applied uint64, acknowledged etcdclient.Acknowledged) string {
+	beyond := func(index uint64, what string) string {
+		if index <= log.LastIndex {
+			return ""
+		}
+		return fmt.Sprintf("it ends at entry %d, but %s entry %d", log.LastIndex, what, index)
+	}
+	if log.Headless {
+		return "the beginning of its newest file is unreadable"
+	}
+	if acknowledged.Term < log.Term {
+		acknowledged.Index = 0
+	}
+	return cmp.Or(beyond(log.Commit, "it has committed"), beyond(applied, "the database has"),
+		beyond(acknowledged.Index, "the leader has its acknowledgment of"))
+}
+
+func (c Config) logger() *slog.Logger { return slog.New(slog.NewTextHandler(c.Log, nil)) }

@@ -1,63 +1,75 @@
 package start
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
-	"strconv"
+	"strings"
 	"testing"
-	"time"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
-// test/integration/etcd has what etcd really says.
-func TestOnlyTheLastWordsOfTheLastEtcdShowDamage(t *testing.T) {
-	const said = `2026-03-01T12:00:00.123456789+00:00 stderr F {"level":"fatal","ts":"2026-03-01T12:00:00.1Z","msg":"discovery failed","error":"walpb: crc mismatch: expected: 1"}` + "\n"
-	const own = "2026-03-01T12:00:00.123456789+00:00 stderr F StartOnData: member 1 is listed; etcd starts on its data\n"
+// test/integration/etcd has real files.
+func TestAWALMustReachWhatIsKnownOfIt(t *testing.T) {
 	for name, test := range map[string]struct {
-		logs []string
-		want bool
+		commit, applied uint64
+		leader          etcdclient.Acknowledged
+		headless, want  bool
 	}{
-		"the run before":                   {[]string{own + said, ""}, true},
-		"one long ago":                     {[]string{own + said, own, ""}, false},
-		"the first run":                    {[]string{own}, false},
-		"no logs":                          {nil, false},
-		"a key that a client has written":  {[]string{`2026-03-01T12:00:00.1Z stderr F {"level":"warn","msg":"apply request took too long","request":"key:\"{\"level\":\"fatal\" crc mismatch\""}` + "\n", ""}, false},
-		"a disk that cannot be written":    {[]string{`2026-03-01T12:00:00.1Z stderr F {"level":"fatal","msg":"discovery failed","error":"read-only file system"}` + "\n", ""}, false},
-		"a database that ends too early":   {[]string{"2026-03-01T12:00:00.1Z stderr F unexpected fault address 0x7f\n2026-03-01T12:00:00.1Z stderr F fatal error: fault\n", ""}, true},
-		"a log that is longer than needed": {[]string{string(make([]byte, 2*lastWords)) + "\n" + said, ""}, true},
+		"all agree":                       {commit: 10, applied: 10, leader: etcdclient.Acknowledged{Term: 3, Index: 10}},
+		"nothing else is known":           {},
+		"its commit index is beyond it":   {commit: 11, want: true},
+		"the database is ahead":           {applied: 11, want: true},
+		"the leader knows of more":        {leader: etcdclient.Acknowledged{Term: 3, Index: 11}, want: true},
+		"it has also lost the new term":   {leader: etcdclient.Acknowledged{Term: 4, Index: 11}, want: true},
+		"a deposed leader knows of more":  {leader: etcdclient.Acknowledged{Term: 2, Index: 11}},
+		"the newest file has no metadata": {headless: true, want: true},
 	} {
-		folder := t.TempDir()
-		for i, log := range test.logs {
-			path, at := filepath.Join(folder, strconv.Itoa(i)+".log"), time.Unix(int64(i)*1000, 0)
-			if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.Chtimes(path, at, at); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if got := wordsOfDamage(filepath.Join(folder, "*.log")) != nil; got != test.want {
-			t.Errorf("%s: got %t", name, got)
+		log := wal.Log{HardState: raftpb.HardState{Term: 3, Commit: test.commit}, LastIndex: 10, Headless: test.headless}
+		if got := lostEnd(log, test.applied, test.leader); (got != "") != test.want {
+			t.Errorf("%s: got %q", name, got)
 		}
 	}
 }
 
-// R12.2: the logs of the next start have nothing but the report of this one.
-func TestAVoterWhoseLogLostItsEndNeverVotesAgain(t *testing.T) {
-	for said, want := range map[string]bool{
-		`{"level":"panic","msg":"tocommit(11) is out of range [lastIndex(5)]. Was the raft log corrupted, truncated, or lost?"}`: true,
-		`{"level":"panic","msg":"1 state.commit 11 is out of range [5, 9]"}`:                                                     true,
-		"fatal error: fault": false,
+func TestOnlyAMajorityOfAllVotersJudgesData(t *testing.T) {
+	for _, test := range []struct {
+		voters int
+		votes  string
+		want   verdict
+	}{
+		{1, "same", agrees}, {2, "same a", undecided}, {3, "same", undecided}, {3, "same a", undecided},
+		{3, "same a same", agrees}, {3, "same a a", differs}, {3, "same a b", undecided}, {4, "same same a a", undecided},
+		{5, "same a a", undecided}, {5, "same a a b", undecided}, {5, "same a same a a", differs},
 	} {
-		c := Config{DataDirectory: t.TempDir(), Logs: filepath.Join(t.TempDir(), "0.log")}
+		if got := judge(test.voters, strings.Fields(test.votes)); got != test.want {
+			t.Errorf("%+v: got %d", test, got)
+		}
+	}
+}
+
+// R12.2
+func TestAVoterWhoseLogLostItsEndNeverVotesAgain(t *testing.T) {
+	data := datas["of a listed member"]
+	for marker, without := range map[string]Step{lostEndFile: Wait, differsFile: Wait, "": StartOnData} {
+		c, broken := Config{DataDirectory: t.TempDir()}, Data{}
 		if err := os.Mkdir(filepath.Join(c.DataDirectory, memberFolder), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		for i, text := range []string{said, "Report: its data are damaged"} {
-			if err := os.WriteFile(c.Logs, []byte(text+"\n"), 0o600); err != nil {
-				t.Fatal(err)
-			}
-			if got := c.isDamaged(t.Context()); got != (want || i == 0) {
-				t.Errorf("start %d after %s: damaged is %t", i+1, said, got)
+		if marker == "" {
+			broken = data
+		} else if err := c.mark(t.Context(), marker, "evidence"); !errors.Is(err, errDamaged) {
+			t.Fatal(err)
+		}
+		for list, want := range map[string]Step{"nobody answers": without, "this host has started": Report} {
+			s := Situation{Data: data, List: lists[list], PeerURL: here}
+			c.noteDamage(&s, broken)
+			if d := Decide(s); d.Step != want || want == Wait && !strings.Contains(d.Reason, marker) {
+				t.Errorf("marker %q, %s: got %+v, want %s", marker, list, d, want)
 			}
 		}
 	}

@@ -2,6 +2,7 @@ package start
 
 import (
 	"path/filepath"
+	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
@@ -12,22 +13,21 @@ const memberFolder = "member"
 // DatabaseIn returns the path of the database in an etcd data directory.
 func DatabaseIn(directory string) string { return filepath.Join(directory, memberFolder, "snap", "db") }
 
-// ReadData finds out whose data are in an etcd data directory. An error is one of the file system; what etcd could not read
-// either is Damaged.
+// ReadData finds out whose data is in an etcd data directory, from the newest WAL file that says so. etcd does not need
+// the older files. An error is one of the file system.
 func ReadData(directory string) (Data, error) {
 	logs, err := wal.Files(directory)
-	if err != nil {
-		return Data{}, err
+	if err != nil || len(logs) == 0 {
+		return Data{Condition: Empty}, err
 	}
-	if len(logs) == 0 {
-		return Data{Condition: Empty}, nil
+	for _, log := range slices.Backward(logs) {
+		ids, err := wal.IDs(log)
+		if err != nil {
+			return Data{}, err
+		}
+		if ids.ClusterID != 0 && ids.NodeID != 0 {
+			return Data{Condition: Readable, Cluster: ids.ClusterID, Member: facts.MemberID(ids.NodeID)}, nil
+		}
 	}
-	ids, err := wal.IDs(logs[0])
-	if err != nil {
-		return Data{}, err
-	}
-	if ids.ClusterID == 0 || ids.NodeID == 0 {
-		return Data{Condition: Damaged}, nil
-	}
-	return Data{Condition: Readable, Cluster: ids.ClusterID, Member: facts.MemberID(ids.NodeID)}, nil
+	return Data{Condition: Damaged}, nil
 }

@@ -37,7 +37,7 @@ const (
 	Empty Condition = iota
 	// Readable: the log says which member of which cluster wrote it.
 	Readable
-	// Damaged: there is a log, and its beginning cannot be read.
+	// Damaged: no WAL file says whose it is, or etcd must not run on the data.
 	Damaged
 )
 
@@ -52,6 +52,8 @@ type Data struct {
 // Situation is everything that the decision rests on.
 type Situation struct {
 	Data Data
+	// Damage says why data that etcd could start on is Damaged; empty for other data.
+	Damage string
 	// MountMissing: the data directory was a mount of its own when etcd ran here last, and is none now.
 	MountMissing bool
 	// List is a linearizable member list; nil when no endpoint gave one.
@@ -113,6 +115,8 @@ func Decide(s Situation) Decision {
 			doubt.Minutes(), s.Silent, s.Until.UTC().Format(time.RFC3339))}
 	case s.List == nil && s.Data.Condition == Readable:
 		return Decision{StartOnData, facts.HostStarting, "no endpoint gives a member list; etcd starts on its data"}
+	case s.List == nil && s.Damage != "":
+		return Decision{Wait, facts.HostWaitsForQuorum, s.Damage + ", so this member must not vote; it rejoins once the others have quorum" + noQuorum}
 	case s.List == nil && s.Data.Condition == Damaged:
 		return Decision{Wait, facts.HostWaitsForQuorum, "the data cannot be read, and no endpoint gives a member list that shows whose they were" + noQuorum}
 	case s.List == nil:

@@ -5,7 +5,8 @@
 //
 //	data.go      whose data are in the data directory
 //	host.go      what the host remembers
-//	damage.go    whether etcd ended since its data are damaged
+//	damage.go    checks the WAL and the database before etcd starts
+//	compare.go   compares the data with that of a majority of the voters
 //	fence.go     whether a backup may have been restored on another host; others.go asks the hosts
 //	restored.go  takes restored data, and keeps disabled ones from starting
 //	aside.go     sets old data aside, and says which archives may be deleted

@@ -48,12 +48,14 @@ type Config struct {
 	Probes string
 	Listen []string
 	Grace  time.Duration
-	// Logs is a pattern for the logs of this container, from which etcd's last words are read.
+	// Logs has no effect. Earlier releases looked for damage in the container's logs.
 	Logs string
 	// Now dates what is set aside.
 	Now func() time.Time
 	// Log takes one line for each reason to wait, to start or to stop.
 	Log io.Writer
+	// Prepare, if set, is told right before Start how the data is to be compared with that of the other members.
+	Prepare func(Checks)
 	// Start puts etcd in the place of this process, with these variables besides its own; it returns only if that fails.
 	Start func(environment map[string]string) error
 }
@@ -68,6 +70,7 @@ func (c Config) run(ctx context.Context) error {
 	probes := answerProbes(c.Probes)
 	defer probes.close()
 	said, began, heard := "", c.Now(), map[string]reported{}
+	var broken Data
 	for ctx.Err() == nil {
 		if err := takeRestored(ctx, c.DataDirectory, c.HostFolder); err != nil {
 			return err
@@ -76,6 +79,7 @@ func (c Config) run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		c.noteDamage(&s, broken)
 		d := Decide(s)
 		probes.report(s.status(d))
 		if d.Step == Wait && unheard != nil {
@@ -99,7 +103,10 @@ func (c Config) run(ctx context.Context) error {
 				return err
 			}
 		case StartOnData, Join:
-			if err := c.start(ctx, s, d, last, probes); !errors.Is(err, errOvertaken) {
+			if err := c.start(ctx, client, s, d, last, probes); errors.Is(err, errDamaged) {
+				c.logger().Error("etcd does not start", "error", err)
+				broken = s.Data
+			} else if !errors.Is(err, errOvertaken) {
 				return err
 			}
 		default:
@@ -168,9 +175,6 @@ func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard ma
 				return s, last, nil, err
 			}
 			s.Replaced = slices.Contains(replaced, s.Data.Cluster)
-		} else if s.Data.Condition == Readable && c.isDamaged(ctx) {
-			// The others have quorum, so nobody needs this member as it is.
-			s.Data.Condition = Damaged
 		}
 	case s.Data.Condition == Readable && !s.Disabled:
 		c.askOthers(ctx, client, heard, &s, cluster.Endpoints)
@@ -206,7 +210,7 @@ func URL(address string, port int) string {
 var errOvertaken = errors.New("etcd was restored or disabled while it was about to start")
 
 // start remembers what the next start needs, waits for the ports, and starts etcd.
-func (c Config) start(ctx context.Context, s Situation, d Decision, last started, probes *probes) error {
+func (c Config) start(ctx context.Context, client *etcdclient.Client, s Situation, d Decision, last started, probes *probes) error {
 	if err := os.MkdirAll(c.DataDirectory, 0o700); err != nil {
 		return fmt.Errorf("make the data directory: %w", err)
 	}
@@ -222,6 +226,13 @@ func (c Config) start(ctx context.Context, s Situation, d Decision, last started
 	}
 	if err := waitForPorts(ctx, c.Listen, c.Grace); err != nil || ctx.Err() != nil {
 		return err
+	}
+	var checks Checks
+	if d.Step == StartOnData {
+		var err error
+		if checks, err = c.inspect(ctx, client, s); err != nil || ctx.Err() != nil {
+			return err
+		}
 	}
 	// Whoever restores or disables ends etcd, and does not find one that is about to start.
 	if disabled, err := c.isDisabled(s.Data); err != nil || disabled || files.Exists(filepath.Join(c.DataDirectory, RestoredFolder)) {
@@ -239,6 +250,9 @@ func (c Config) start(ctx context.Context, s Situation, d Decision, last started
 	}
 	if threshold := c.defragThreshold(); threshold != "" && mayDefragment(s) {
 		environment[thresholdName] = threshold
+	}
+	if c.Prepare != nil {
+		c.Prepare(checks)
 	}
 	return c.Start(environment)
 }

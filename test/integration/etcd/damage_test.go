@@ -3,13 +3,17 @@ package etcd
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"golang.org/x/sys/unix"
+	"google.golang.org/grpc"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
@@ -47,6 +51,40 @@ func spoil(path string, at, length int, change func([]byte)) error {
 	return err
 }
 
+const (
+	// initialCheck is what the pod passes.
+	initialCheck  = "--feature-gates=InitialCorruptCheck=true"
+	reportsDamage = "are damaged; the operator removes it"
+)
+
+func flip(b []byte) { b[0] ^= 0x40 }
+
+// spoilKey changes the database at a distance from a key that put has written, also in the copies on free pages.
+func (h *host) spoilKey(number, distance, length int, change func([]byte)) error {
+	content, err := os.ReadFile(h.database())
+	found := regexp.MustCompile(fmt.Sprintf("key-%06d", number)).FindAllIndex(content, -1)
+	if len(found) == 0 {
+		return errors.Join(err, errors.New("the key is not in the database"))
+	}
+	for _, at := range found {
+		err = errors.Join(err, spoil(h.database(), at[0]+distance, length, change))
+	}
+	return err
+}
+
+// commit returns when a member has written all changes to its database. It does that before it hashes the whole file.
+func (c *cluster) commit(t *testing.T, h *host) {
+	t.Helper()
+	c.countAt(t, h)
+	err := c.at(t, h, func(conn *grpc.ClientConn) error {
+		_, err := pb.NewMaintenanceClient(conn).Hash(t.Context(), &pb.HashRequest{})
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 // follower returns a host whose member does not lead.
 func (c *cluster) follower(t *testing.T) (found *host) {
 	t.Helper()
@@ -62,7 +100,7 @@ func (c *cluster) follower(t *testing.T) (found *host) {
 	return found
 }
 
-// ended returns what a member said that ended by itself, and leaves it where the next start looks for it.
+// ended returns what a member said that exited by itself, and begins a new log.
 func (c *cluster) ended(t *testing.T, h *host) string {
 	t.Helper()
 	c.eventually(t, "etcd ends", func(*etcdclient.Client) error {
@@ -82,15 +120,17 @@ func (c *cluster) ended(t *testing.T, h *host) string {
 // R17.4, T5. docs/restore.md lists what happens.
 func TestDamagedDataAreReportedByTheNextStart(t *testing.T) {
 	const tail = 16 << 10
+	t.Parallel()
 	c := startAsPods(t, 3)
 	whole := t.TempDir()
 	h := c.follower(t)
 	h.process.Kill()
 	// A member in use has a log that does not reach back to the beginning.
-	h.more = []string{"--snapshot-count=100"}
+	h.more = []string{"--snapshot-count=100", initialCheck}
 	c.startAgain(t, h)
 	c.serves(t, h)
 	c.put(t, h, 0, 500)
+	c.commit(t, h)
 	h.process.Kill()
 	if err := os.CopyFS(whole, os.DirFS(h.data())); err != nil {
 		t.Fatal(err)
@@ -112,26 +152,23 @@ func TestDamagedDataAreReportedByTheNextStart(t *testing.T) {
 		"a part of the database is zero":  func() error { return spoil(h.database(), 4*tail, 16*tail, func(b []byte) { clear(b) }) },
 		"the database was cut":            func() error { return os.Truncate(h.database(), 6*tail) },
 		"the database is gone":            func() error { return os.Remove(h.database()) },
+		// A revision is 17 bytes long, and the protobuf of the key and its value follows it.
+		"a bit of a bbolt key is wrong":       func() error { return h.spoilKey(250, -2-17+5, 1, flip) },
+		"a bit of a value's framing is wrong": func() error { return h.spoilKey(250, -1, 1, flip) },
+		"a bit of a value is wrong":           func() error { return h.spoilKey(250, 100, 1, flip) },
+		"a sector within a value is zero":     func() error { return h.spoilKey(250, 512, 512, func(b []byte) { clear(b) }) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			if err := errors.Join(os.RemoveAll(h.data()), os.CopyFS(h.data(), os.DirFS(whole)), damage()); err != nil {
 				t.Fatal(err)
 			}
 			c.startAgain(t, h)
-			said := c.ended(t, h)
-			c.startAgain(t, h)
-			c.waits(t, h, "are damaged; the operator removes it")
+			c.waits(t, h, reportsDamage)
 			h.process.Kill()
-			if t.Failed() {
-				t.Log(said)
-			}
-			if err := os.Remove(filepath.Join(h.folder, "0.log")); err != nil {
-				t.Fatal(err)
-			}
-			if name == "the log was cut" {
-				c.startAgain(t, h)
-				c.waits(t, h, "are damaged; the operator removes it")
-				h.process.Kill()
+			// The copy itself must not be the reason.
+			_, err := os.Stat(filepath.Join(h.data(), "member", "lost-end"))
+			if err == nil && !strings.Contains(name, "the log") {
+				t.Errorf("the WAL counts as too short: %s", h.process.Tail())
 			}
 		})
 	}
@@ -149,9 +186,7 @@ func TestDamagedDataAreReportedByTheNextStart(t *testing.T) {
 			t.Fatal(err)
 		}
 		c.startAgain(t, h)
-		c.ended(t, h)
-		c.startAgain(t, h)
-		c.waits(t, h, "are damaged; the operator removes it")
+		c.waits(t, h, reportsDamage)
 		c.eventually(t, "it is removed", func(client *etcdclient.Client) error {
 			list, err := client.MemberList(t.Context(), c.Endpoints())
 			if err != nil {
