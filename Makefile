@@ -9,6 +9,8 @@ include hack/go.mk
 
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 VERSION_VARIABLE := github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/version.version
+# The version of etcd for `make test-next-etcd`.
+NEXT_ETCD ?= v3.7.4
 # Time spent on each fuzz target by `make test-fuzz`.
 FUZZTIME ?= 60s
 # The model keeps every state that it has seen; without a limit the collector
@@ -61,6 +63,15 @@ test-integration: lab-parts ## Run clients and controllers against real etcd pro
 test-power-cuts: lab-parts ## Kill a restore, and cut its power, before each change on the disk (minutes; as root)
 	POWER_CUTS=1 $(GO) test -count=1 -v -timeout 30m -run BeforeEachChange ./test/integration/etcd
 
+.PHONY: test-bit-flips
+test-bit-flips: lab-parts ## Flip 200 random bits of a member's database and WAL, one at a time (20 minutes)
+	BIT_FLIPS=200 $(GO) test -count=1 -v -timeout 90m -run FlippedBit ./test/integration/etcd
+
+.PHONY: test-next-etcd
+test-next-etcd: lab-parts ## Run the tests with real etcd processes against version NEXT_ETCD
+	bin/etcdlab build --etcd-version $(NEXT_ETCD)
+	TEST_ETCD_DIR=etcd-$(NEXT_ETCD) $(GO) test -count=1 -parallel 4 -timeout 30m ./test/integration/etcd
+
 .PHONY: test-race
 test-race: ## Run the unit tests under the race detector
 	$(GO) test -race -short ./pkg/... ./cmd/... ./test/crash/...
@@ -82,7 +93,7 @@ test-fuzz: ## Run every fuzz target for FUZZTIME (default 60s) each
 	@GO=$(GO) FUZZTIME=$(FUZZTIME) hack/fuzz.sh
 
 .PHONY: test-all
-test-all: test test-power-cuts test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
+test-all: test test-power-cuts test-bit-flips test-next-etcd test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
 
 .PHONY: mutate
 mutate: ## Break the code in small ways and see that a test notices

@@ -183,7 +183,9 @@ func newBuild() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := provideEtcd(ctx, &session.Options{Programs: folder}, version); err != nil {
+			var options session.Options
+			options.Programs = folder
+			if err := provideEtcd(ctx, &options, version); err != nil {
 				return err
 			}
 			fmt.Println("all parts are in", folder)

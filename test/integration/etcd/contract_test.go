@@ -9,8 +9,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
 )
 
-// etcdBinary is where `make lab-parts` puts etcd.
-var etcdBinary = filepath.Join("..", "..", "..", "bin", "lab", "etcd")
+// etcdBinary is where `make lab-parts` puts etcd. TEST_ETCD_DIR names a directory below that one with another version.
+var etcdBinary = filepath.Join("..", "..", "..", "bin", "lab", os.Getenv("TEST_ETCD_DIR"), "etcd")
 
 func TestMain(m *testing.M) {
 	if text := os.Getenv(restoreVariable); text != "" {
