@@ -53,7 +53,11 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 		// Hosts defragment a full etcd (rule R18.3).
 		return wait(reason.Finding{Reason: reason.MemberOutOfSpace, Subject: v.SortedMembers[i].Label()})
 	}
-	m := next(v)
+	// A member without room does not hold up the others.
+	m := next(v, hasRoom)
+	if m == nil {
+		m = next(v, func(*facts.HostedMember) bool { return true })
+	}
 	if m == nil {
 		return wait(reason.Finding{Reason: reason.NothingToDefragment})
 	}
@@ -64,6 +68,12 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 		if !voter.Learner && !v.StaysUp(voter) {
 			return wait(reason.Finding{Reason: reason.DefragmentationWaitsForVoter, Subject: m.Label(), Other: voter.Label()})
 		}
+	}
+	if m.Disk.Unreadable {
+		return wait(reason.Finding{Reason: reason.DefragmentationWaitsForHost, Subject: m.Label()})
+	}
+	if !hasRoom(m) {
+		return wait(reason.Finding{Reason: reason.DefragmentationWaitsForRoom, Subject: m.Label()})
 	}
 	if busy.Reason != "" {
 		return wait(reason.Finding{Reason: reason.DefragmentationWaits, Subject: m.Label(), Other: busy.Message()})
@@ -82,12 +92,18 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 	return d
 }
 
-// next returns the first voter by name that is worth defragmenting, the leader last; nil if there is none.
-func next(v *facts.View) *facts.HostedMember {
+// hasRoom: etcd exits if the copy fills its disk. A host of an older release cannot report its disk, and is defragmented as that
+// release did it; otherwise it would wait for ever.
+func hasRoom(m *facts.HostedMember) bool {
+	return !m.Disk.Unreadable && (!m.Disk.Reported || m.Disk.FreeBytes >= DiskNeeded(m.Disk.DatabaseUsedBytes))
+}
+
+// next returns the first eligible voter by name that is worth defragmenting, the leader last; nil if there is none.
+func next(v *facts.View, eligible func(*facts.HostedMember) bool) *facts.HostedMember {
 	var leader *facts.HostedMember
 	for _, m := range v.SortedMembers {
 		switch {
-		case m.Learner || !m.Fragmented.Holds() || m.DefragmentedLately:
+		case m.Learner || !m.Fragmented.Holds() || m.DefragmentedLately || !eligible(m):
 		case m.ID == v.Leader:
 			leader = m
 		default:

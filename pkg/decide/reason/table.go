@@ -290,6 +290,8 @@ const (
 	DefragmentationWaitsForLeader Reason = "DefragmentationWaitsForLeader"
 	DefragmentationWaitsForBudget Reason = "DefragmentationWaitsForBudget"
 	DefragmentationWaitsForBackup Reason = "DefragmentationWaitsForBackup"
+	DefragmentationWaitsForRoom   Reason = "DefragmentationWaitsForRoom"
+	DefragmentationWaitsForHost   Reason = "DefragmentationWaitsForHost"
 	WaitingForDefragmentation     Reason = "WaitingForDefragmentation"
 	DrainsWaitForDefragmentation  Reason = "DrainsWaitForDefragmentation"
 	DatabaseFillsUp               Reason = "DatabaseFillsUp"
@@ -895,6 +897,12 @@ var Entries = []Entry{
 	{Reason: DefragmentationWaitsForBackup, Rule: R18_1, Group: "Defragmentation",
 		Message: "{subject} is defragmented when no backup or comparison reads a database",
 		Unblock: "nothing: the operator waits for half an hour at most"},
+	{Reason: DefragmentationWaitsForRoom, Rule: R18_1, Group: "Defragmentation",
+		Message: "{subject} is not defragmented: its disk has no room for a copy of the database",
+		Unblock: "free space on the disk with /var/lib/etcd on {subject}; it needs 1.25 times the database size in use, plus 128 MiB"},
+	{Reason: DefragmentationWaitsForHost, Rule: R18_1, Group: "Defragmentation",
+		Message: "{subject} is not defragmented: its host does not report how much disk space is free",
+		Unblock: "check container etcd-readyz of pod etcd-{subject} in openshift-etcd, and that the operator pod can reach port 9980 of that node"},
 	{Reason: WaitingForDefragmentation, Rule: R18_2, Group: "Defragmentation",
 		Message: "{subject} waits while {other} is defragmented",
 		Unblock: "nothing"},
