@@ -159,6 +159,14 @@ func TestARestoreHidesNoAlarm(t *testing.T) {
 	}
 }
 
+func TestARestoreHidesNoHostThatNeedsAnAdministrator(t *testing.T) {
+	c := newCluster(t, "a.db")
+	c.after(0, twoBack, ft.Node(ft.C, func(n *facts.Node) { n.Etcd.Cause = facts.HostWaitsForRoom }))
+	if got := c.resource.Condition("OtherProgressing"); got.Reason != string(reason.EtcdWaitsForRoom) || strings.Contains(got.Message, "\n") {
+		t.Errorf("got %+v", got)
+	}
+}
+
 func TestWithoutARecordNothingIsHidden(t *testing.T) {
 	for _, fails := range []error{nil, etcdclient.ErrRestoreRecord} {
 		c := newCluster(t, "")
