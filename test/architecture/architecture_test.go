@@ -179,10 +179,14 @@ func TestViolations(t *testing.T) {
 			p: Package{Path: "test/end", Imports: []string{"testing", ourPath("pkg/etcdclient/etcdclienttest")}},
 		},
 		"the model may import the cores, the vocabulary and itself": {
-			p: Package{Path: "test/model", Imports: []string{ourPath("pkg/decide/membership"), ourPath("pkg/decide/reason"), ourPath("test/model/world"), "github.com/google/go-cmp/cmp"}},
+			p: Package{Path: "test/model", Imports: []string{ourPath("pkg/decide"), ourPath("pkg/decide/membership"), ourPath("pkg/decide/reason"), ourPath("test/model/world"), "github.com/google/go-cmp/cmp"}},
+		},
+		"the model must ask through pkg/decide": {
+			p:    Package{Path: "test/model", Imports: []string{ourPath("pkg/decide/membership")}},
+			want: []string{"test/model does not import " + ourPath("pkg/decide") + ": the model asks the cores"},
 		},
 		"the model may not import what carries decisions out": {
-			p: Package{Path: "test/model", Imports: []string{ourPath("pkg/observe")}, TestImports: []string{ourPath("test/exhaustive")}},
+			p: Package{Path: "test/model", Imports: []string{ourPath("pkg/decide"), ourPath("pkg/observe")}, TestImports: []string{ourPath("test/exhaustive")}},
 			want: []string{
 				"test/model imports " + ourPath("pkg/observe") + ": model and enumeration",
 				"test/model imports " + ourPath("test/exhaustive") + ": model and enumeration",
@@ -205,7 +209,7 @@ func TestViolations(t *testing.T) {
 }
 
 func TestAPackageWithoutACommentIsReported(t *testing.T) {
-	for _, p := range []string{"pkg/observe", "cmd/cluster-etcd-operator", "hack/gendocs", "test/model", "bindata"} {
+	for _, p := range []string{"pkg/observe", "cmd/cluster-etcd-operator", "hack/gendocs", "test/exhaustive", "bindata"} {
 		got := Violations(rules, []Package{{Path: p}})
 		if len(got) != 1 || !strings.HasPrefix(got[0], p+" has no package comment in doc.go") {
 			t.Errorf("%s: got %q", p, got)

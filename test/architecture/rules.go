@@ -140,8 +140,14 @@ var rules = []Rule{
 		Applies: within("test/model", "test/exhaustive"),
 		Faults: allImports(func(from, to string) bool {
 			to = ours(to)
-			return to != "" && !slices.Contains(pure, to) && !under(to, firstTwo(from))
+			return to != "" && to != "pkg/decide" && !slices.Contains(pure, to) && !under(to, firstTwo(from))
 		}),
+	},
+	{
+		Name:    "the model asks the cores as the operator does",
+		Why:     "a copy of decide.About would prove an order of decisions that does not ship",
+		Applies: func(p string) bool { return p == "test/model" },
+		Faults:  missing("pkg/decide"),
 	},
 	{
 		Name:    "each package has a doc.go with a package comment",

@@ -217,7 +217,7 @@ func (e *examiner) checkNextLeader(s *state, t *truth, subject int) string {
 	}
 	snap := e.other.draw(e.world, s, t)
 	snap.Leader = memberID(subject)
-	next := e.cores.membership(*snap).MoveLeaderTo
+	next := e.cores.decide(snap).membership.MoveLeaderTo
 	var stay uint16
 	for i := range e.slots {
 		if i != subject && t.seen&bit(i) != 0 && s.slots[i].machine != deleting {
@@ -532,7 +532,7 @@ func (e *examiner) checkBlind(s *state, t *truth, d *decisions) string {
 	if d.guard.Budget == guard.SetBudget && s.budget {
 		// Held back for the same install, if any: one that nobody can plan any more needs no closed budget.
 		e.other.snap.PlannedInstall, e.other.snap.PlannedDefragmentation = d.rollout.Hold, d.defrag.Hold
-		if lowest := e.cores.guard(e.other.snap).MinAvailable; d.guard.MinAvailable < min(int(s.minAvailable), lowest) {
+		if lowest := e.cores.decideGuard(&e.other.snap).MinAvailable; d.guard.MinAvailable < min(int(s.minAvailable), lowest) {
 			return "I4: the budget is lowered without knowing " + blindNames[s.blind]
 		}
 	}

@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/defrag"
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 // databaseState is that of a voter's database.
@@ -19,16 +17,6 @@ const (
 	// defragmenting: the member answers nothing.
 	defragmenting
 )
-
-// decideDefrag asks the core only where there is something to defragment: most worlds have nothing, and millions of states.
-func decideDefrag(s facts.Snapshot, busy reason.Finding) defrag.Decision {
-	if s.Defragmenting == 0 && !slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Fragmented.Holds() }) {
-		return defrag.Decision{}
-	}
-	// Only this copy escapes to the heap.
-	judged := s
-	return defrag.DecideView(facts.NewView(&judged), busy)
-}
 
 // defragment is the controller. It may give the lock back while the member is still away: its request times out, or it crashes.
 func (w *world) defragment(s *state, d *defrag.Decision, out []step) []step {

@@ -636,7 +636,7 @@ var brokenDecisions = []earlierFault{
 	{
 		name: "a defragmentation takes the lock beside an install", granted: faults{fragmentation: 1, revisionWish: 1}, found: "R18.2: a member",
 		putBack: func(c *cores) {
-			c.defrag = func(s facts.Snapshot, _ reason.Finding) defrag.Decision { return decideDefrag(s, reason.Finding{}) }
+			c.defrag = func(s facts.Snapshot) defrag.Decision { return defrag.DecideView(facts.NewView(&s), reason.Finding{}) }
 		},
 	},
 	{

@@ -1,14 +1,12 @@
 package model
 
 import (
-	"cmp"
-
+	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/defrag"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 )
 
@@ -37,20 +35,18 @@ type world struct {
 	begins string
 }
 
-// cores are the operator's judgement. Only TestFaultsAreFound uses others than the real ones.
+// cores replace single cores of the operator with faulty ones. Only the tests that seed faults set any field.
 type cores struct {
 	membership func(facts.Snapshot) membership.Decision
 	hook       func(facts.Snapshot) hook.Decision
 	guard      func(facts.Snapshot) guard.Decision
 	rollout    func(facts.Snapshot) rollout.Decision
-	defrag     func(facts.Snapshot, reason.Finding) defrag.Decision
+	defrag     func(facts.Snapshot) defrag.Decision
 	// guardsFirst: the guard's controller touches guards before it raises the budget.
 	guardsFirst bool
 }
 
-func realCores() cores {
-	return cores{membership: membership.Decide, hook: hook.Decide, guard: guard.Decide, rollout: rollout.Decide, defrag: decideDefrag}
-}
+func realCores() cores { return cores{} }
 
 // decisions are what the cores say of one state.
 type decisions struct {
@@ -61,17 +57,34 @@ type decisions struct {
 	defrag     defrag.Decision
 }
 
-// decide asks the cores as the operator does: the guard after rollout and defragmentation, since the node that they want is a
-// fact for it.
+// decide returns what the operator's own decide.About says, with seeded faults put over it.
 func (c *cores) decide(snap *facts.Snapshot) decisions {
-	var d decisions
-	d.rollout = c.rollout(*snap)
-	d.membership = c.membership(*snap)
-	d.defrag = c.defrag(*snap, cmp.Or(d.rollout.Busy(), d.membership.Busy()))
+	all := decide.About(*snap)
+	d := decisions{membership: all.Membership, hook: all.Hooks, guard: all.Guard, rollout: all.Rollout, defrag: all.Defrag}
+	replace(&d.membership, c.membership, snap)
+	replace(&d.rollout, c.rollout, snap)
+	replace(&d.defrag, c.defrag, snap)
 	snap.PlannedInstall, snap.PlannedDefragmentation = d.rollout.Hold, d.defrag.Hold
-	d.guard = c.guard(*snap)
-	d.hook = c.hook(*snap)
+	if c.guard != nil || d.rollout.Hold != all.Rollout.Hold || d.defrag.Hold != all.Defrag.Hold {
+		// The guard holds drains back for the node that the faulty core wants.
+		d.guard = c.decideGuard(snap)
+	}
+	replace(&d.hook, c.hook, snap)
 	return d
+}
+
+// decideGuard asks the guard alone, about the plans that snap has.
+func (c *cores) decideGuard(snap *facts.Snapshot) guard.Decision {
+	if c.guard != nil {
+		return c.guard(*snap)
+	}
+	return guard.Decide(*snap)
+}
+
+func replace[D any](decision *D, faulty func(facts.Snapshot) D, snap *facts.Snapshot) {
+	if faulty != nil {
+		*decision = faulty(*snap)
+	}
 }
 
 // initial is a cluster that runs well: every voter on its machine, every guard ready, every revision in place.
