@@ -18,8 +18,11 @@ func hostSays(h world.Host, code facts.HostCode) world.Edit {
 	return world.Node(h, func(n *facts.Node) { n.Etcd.Cause, n.Etcd.CauseMessage = code, "the host's words" })
 }
 
-func membershipAndGuardFindings(d *decide.Decisions) []reason.Finding {
-	all := append([]reason.Finding{d.Membership.Finding, d.Guard.Finding}, d.Guard.Holds...)
+func findingsOf(d *decide.Decisions) []reason.Finding {
+	all := append([]reason.Finding{d.Membership.Finding, d.Guard.Finding, d.Rollout.Finding}, d.Guard.Holds...)
+	for _, n := range d.Rollout.Install {
+		all = append(all, n.Finding)
+	}
 	for _, r := range d.Membership.Refused {
 		all = append(all, r.Finding)
 	}
@@ -47,10 +50,11 @@ func TestAHostThatSaysWhyItsEtcdIsDownIsNotTakenForLost(t *testing.T) {
 			"while a Machine is deleting": {down, hostSays(b, code), world.Deleting(world.A)},
 			"while a node waits to join":  {down, hostSays(b, code), world.Waiting(d)},
 			"while a learner waits":       {down, hostSays(b, code), world.Learner(d)},
+			"while a revision is due":     {down, hostSays(b, code), newRevision, world.Runs(2, b)},
 			"a learner":                   {world.Learner(d), stalled, hostSays(d, code)},
 		} {
 			got := decide.About(world.New(edits...))
-			all := membershipAndGuardFindings(&got)
+			all := findingsOf(&got)
 			if got.Membership.Action != membership.Wait || !slices.ContainsFunc(all, func(f reason.Finding) bool { return f.Reason == want }) {
 				t.Errorf("%s, %s: want a wait and %s, got %+v", code, name, want, got.Membership)
 			}

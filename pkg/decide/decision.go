@@ -31,9 +31,18 @@ func About(s facts.Snapshot) Decisions {
 	s.PlannedInstall, s.PlannedDefragmentation = d.Rollout.Hold, d.Defrag.Hold
 	d.Snapshot = s
 	d.Hooks, d.Guard = hook.DecideView(view), guard.DecideView(view)
+	d.addCauses(view)
+	return d
+}
+
+// addCauses gives the findings of the other cores the remedy that a host's report calls for (rule R12.7).
+func (d *Decisions) addCauses(view *facts.View) {
+	d.Rollout.Finding = membership.WithCause(view, d.Rollout.Finding)
+	for i, node := range d.Rollout.Install {
+		d.Rollout.Install[i].Finding = membership.WithCause(view, node.Finding)
+	}
 	d.Guard.Finding = membership.WithCause(view, d.Guard.Finding)
 	for i, hold := range d.Guard.Holds {
 		d.Guard.Holds[i] = membership.WithCause(view, hold)
 	}
-	return d
 }

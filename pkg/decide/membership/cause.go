@@ -49,7 +49,7 @@ func Cause(v *facts.View, node *facts.Node) reason.Finding {
 func WithCause(v *facts.View, f reason.Finding) reason.Finding {
 	down := f.Subject
 	switch f.Reason {
-	case reason.WaitingForRemainingVoters, reason.VoterNotHealthy, reason.WaitingForUnstartedMember:
+	case reason.WaitingForRemainingVoters, reason.VoterNotHealthy, reason.WaitingForUnstartedMember, reason.InstallWaitsForVoter:
 		down = f.Other
 	case reason.MachineNotDeleting, reason.NodeOfLostMemberRemains, reason.DrainsWaitForVoter,
 		reason.LearnerNotHealthy, reason.LearnerStalled, reason.WaitingForLearnerToStart:

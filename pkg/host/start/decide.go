@@ -162,8 +162,8 @@ func (s Situation) withoutData() Decision {
 	case s.Data.Condition == Damaged:
 		return Decision{SetAside, facts.HostStarting, "the data cannot be read, and no member that has started is listed for this host; they are set aside"}
 	case s.Free < s.Need:
-		return Decision{Wait, facts.HostWaitsForRoom, fmt.Sprintf("the data disk has %d MiB free, and a new member needs %d MiB; "+
-			"move the %s* and %s* directories to another disk (they may hold the only copy of some writes)", s.Free>>20, s.Need>>20+1, aside, BeforeRestore)}
+		return Decision{Wait, facts.HostWaitsForRoom, fmt.Sprintf("a new member needs %d MiB free on the data disk; "+
+			"move the %s* and %s* directories to another disk (they may hold the only copy of some writes)", s.Need>>20+1, aside, BeforeRestore)}
 	case i >= 0:
 		return Decision{Join, facts.HostStarting, fmt.Sprintf("etcd joins as member %s", s.List.Members[i].ID)}
 	default:
