@@ -55,7 +55,22 @@ spec:
   - name: etcd
     image: ETCD_IMAGE
     imagePullPolicy: IfNotPresent
-    command: [/etc/kubernetes/etcd-host/bin/etcd-member, start]
+    # etcd-member removes start-pending when it starts etcd, or decides not to. If the file is still there, and this build has
+    # never started etcd on this host, the previous build gets one attempt (rule R13.11).
+    command:
+    - /bin/bash
+    - -c
+    - |
+      host=${0%/bin/*}
+      if [[ -e $host/start-pending && -x $0.previous ]] && ! sha256sum <"$0" | grep -qsFf "$host/started-by"; then
+        echo "etcd-member failed before it could start etcd; using the previous build" >&2
+        rm -f "$host/start-pending"
+        exec "$0.previous" "$@"
+      fi
+      : >"$host/start-pending"
+      exec "$0" "$@"
+    - /etc/kubernetes/etcd-host/bin/etcd-member
+    - start
     args:
     - --name=$(NODE_NAME)
     - --address=$(NODE_ADDRESSES)

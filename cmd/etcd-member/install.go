@@ -1,7 +1,9 @@
 package main
 
 import (
+	"context"
 	"fmt"
+	"log/slog"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -26,11 +28,11 @@ func installCommand() *cobra.Command {
 			if c.Program, err = os.Executable(); err != nil {
 				return fmt.Errorf("find this program: %w", err)
 			}
-			// A host where it cannot be written needs its member all the same.
-			if err := install.Scripts(command.Context(), hostPrograms); err != nil {
-				fmt.Fprintln(os.Stderr, err)
+			if err := install.Run(command.Context(), c); err != nil || c.SkipProgram {
+				return err
 			}
-			return install.Run(command.Context(), c)
+			installScripts(command.Context())
+			return nil
 		},
 	})
 	flags := command.Flags()
@@ -39,8 +41,36 @@ func installCommand() *cobra.Command {
 	flags.StringSliceVar(&c.Addresses, "address", nil, "its IP addresses; if given, its certificates must be for one of them")
 	flags.StringSliceVar(&c.KeepCertificates, "keep-certificate", nil,
 		"kind of certificate, such as etcd-peer, whose Secret is missing; the host keeps its own")
+	flags.BoolVar(&c.SkipProgram, "skip-binary", false, "leave the host's etcd-member and scripts as they are")
 	require(command, "node")
 	return command
+}
+
+func installBinaryCommand() *cobra.Command {
+	return withReason(&cobra.Command{
+		Use:   "install-binary",
+		Short: "Bring this binary and its scripts to the host, and nothing else",
+		Args:  cobra.NoArgs,
+		RunE: func(command *cobra.Command, _ []string) error {
+			self, err := os.Executable()
+			if err != nil {
+				return fmt.Errorf("find this binary: %w", err)
+			}
+			if err := install.Binary(command.Context(), resources, self); err != nil {
+				return err
+			}
+			installScripts(command.Context())
+			return nil
+		},
+	})
+}
+
+// installScripts comes last: until the binary that they call is there, the host's earlier scripts are the ones that work.
+func installScripts(ctx context.Context) {
+	// A host where they cannot be written needs its member all the same.
+	if err := install.Scripts(ctx, hostPrograms); err != nil {
+		slog.Warn("scripts were not installed", "error", err)
+	}
 }
 
 func pruneCommand() *cobra.Command {

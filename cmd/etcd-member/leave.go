@@ -10,7 +10,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/install"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/leave"
-	"github.com/openshift/cluster-etcd-operator/pkg/host/try"
 )
 
 // goOn leaves etcd time to end before the kubelet checks that the pod is gone. The kubelet checks 10 s after the pod was replaced,
@@ -34,21 +33,5 @@ func leaveCommand() *cobra.Command {
 	}
 	addTLS(command.Flags(), &files)
 	require(command, "cert", "key", "cacert")
-	return command
-}
-
-func tryCommand() *cobra.Command {
-	c := try.Config{Patience: time.Minute, Log: os.Stderr}
-	command := withReason(&cobra.Command{
-		Use:   "try -- etcd [etcd's flags]",
-		Short: "See whether etcd runs with these flags, as a cluster of its own",
-		Args:  cobra.MinimumNArgs(1),
-		RunE: func(command *cobra.Command, etcd []string) error {
-			c.Command = etcd
-			return try.Run(command.Context(), c)
-		},
-	})
-	command.Flags().StringVar(&c.Runs.Oldest, "members-run", "", "oldest version of etcd that a member runs")
-	command.Flags().StringVar(&c.Runs.Behind, "member-behind", "", "name of a silent member that may run an older one")
 	return command
 }

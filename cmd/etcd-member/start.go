@@ -42,9 +42,15 @@ func startCommand() *cobra.Command {
 				if err := start.RaisePriority(); err != nil {
 					fmt.Fprintln(c.Log, err)
 				}
+				noteStarted(command.Context(), c.HostFolder)
 				return become(program, etcd, environment)
 			}
-			return start.Run(command.Context(), c)
+			c.OnHold = func() { noteHeld(c.HostFolder) }
+			err = start.Run(command.Context(), c)
+			if command.Context().Err() != nil {
+				c.OnHold()
+			}
+			return err
 		},
 	})
 	flags := command.Flags()

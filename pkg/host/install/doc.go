@@ -3,6 +3,7 @@
 //
 //	install.go   reads and checks everything before it replaces anything; the manifest comes last
 //	check.go     what a host must not get
+//	binary.go    brings etcd-member, and keeps the last one that has started etcd
 //	script.go    brings cluster-backup.sh and others, which call this program
 //	manifest.go  what the manifest of a static pod says
 //	prune.go     deletes old revisions

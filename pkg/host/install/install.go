@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -50,6 +49,8 @@ type Config struct {
 	Resources, Manifests string
 	// Program is this program, which the pod runs from the host.
 	Program string
+	// SkipProgram leaves the binary that the host has in place: a new one comes only after a smoke test (rule R13.11).
+	SkipProgram bool
 }
 
 // folder is one on the host, below Resources, with all of its files.
@@ -94,8 +95,10 @@ func Run(ctx context.Context, c Config) error {
 			return fmt.Errorf("replace %s: %w", path, err)
 		}
 	}
-	if err := c.installProgram(ctx); err != nil {
-		return err
+	if !c.SkipProgram || !files.Exists(filepath.Join(c.Resources, hostFolder, "bin", binaryFile)) {
+		if err := c.installProgram(ctx); err != nil {
+			return err
+		}
 	}
 	if cluster != nil {
 		if err := files.WriteJSON(ctx, c.clusterFile(), cluster); err != nil {
@@ -213,22 +216,6 @@ func (c Config) readPair(kind string) (map[string][]byte, error) {
 			"see the EtcdCertSignerControllerDegraded condition: %w", name, err)
 	}
 	return map[string][]byte{"tls.crt": certificate, "tls.key": key}, nil
-}
-
-// installProgram brings this program to the host, also under the name of the program that it wraps.
-func (c Config) installProgram(ctx context.Context) error {
-	folder := filepath.Join(c.Resources, hostFolder, "bin")
-	content, err := os.ReadFile(c.Program)
-	if err == nil {
-		err = errors.Join(files.Make(c.Resources, folder), files.Replace(ctx, filepath.Join(folder, "etcd-member"), content))
-	}
-	if err != nil {
-		return fmt.Errorf("install this program: %w", err)
-	}
-	if err := os.Symlink("etcd-member", filepath.Join(folder, "etcdctl")); !errors.Is(err, fs.ErrExist) {
-		return err
-	}
-	return nil
 }
 
 func (c Config) clusterFile() string {

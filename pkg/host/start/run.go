@@ -56,6 +56,8 @@ type Config struct {
 	Log io.Writer
 	// Prepare, if set, is told right before Start how the data is to be compared with that of the other members.
 	Prepare func(Checks)
+	// OnHold, if given, is called each time the decision is to wait or to refuse.
+	OnHold func()
 	// Start puts etcd in the place of this process, with these variables besides its own; it returns only if that fails.
 	Start func(environment map[string]string) error
 }
@@ -90,6 +92,9 @@ func (c Config) run(ctx context.Context) error {
 			said = d.Reason
 		}
 		probes.say(d.Reason)
+		if c.OnHold != nil && (d.Step == Wait || d.Step == Report || d.Step == Stop) {
+			c.OnHold()
+		}
 		switch d.Step {
 		case Stop:
 			return s.exit(d)

@@ -38,6 +38,9 @@ type Config struct {
 	Patience time.Duration
 	// Log takes what etcd prints.
 	Log io.Writer
+
+	// starts: Command is `etcd-member start`, which must set etcd's variables by itself.
+	starts bool
 }
 
 // Run returns nil when etcd has served, and else the reason that etcd gives. Then it ends etcd as a power cut would.
@@ -64,7 +67,9 @@ func Run(ctx context.Context, c Config) error {
 	var said bytes.Buffer
 	arguments, environment := alone(c.Command[1:], os.Environ(), folder, addresses)
 	etcd := exec.CommandContext(ctx, c.Command[0], arguments...)
-	etcd.Env = environment
+	if !c.starts {
+		etcd.Env = environment
+	}
 	etcd.Stdout = io.MultiWriter(c.Log, &said)
 	etcd.Stderr = etcd.Stdout
 	// What etcd has started may hold its output open for ever.

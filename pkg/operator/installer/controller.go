@@ -92,6 +92,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 		r.Fail(err)
 	}
 	c.refresh(ctx, p, &r)
+	c.bringBinary(ctx, p, &r)
 	return r
 }
 

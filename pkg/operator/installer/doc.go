@@ -6,6 +6,7 @@
 //	conditions.go  what others read of it
 //	pod.go         the installer pods
 //	files.go       replaces old files that have no revision
+//	binary.go      brings a new build of etcd-member to one host at a time
 //	missing.go     remembers since when an etcd pod is gone
 //	evidence.go    whether a completed pod says what its host has now
 //

@@ -29,8 +29,8 @@ const (
 	restoredCAs = "etcd-restored-cas"
 )
 
-// refresh brings what has no revision to a host whose copy is old (rule R13.10): leaf certificates, CAs for the next start,
-// the program that starts etcd; and the list of members to a host whose etcd waits for one. The newest pod that did so records
+// refresh brings what has no revision to a host whose copy is old (rule R13.10): leaf certificates and CAs for the next start;
+// and the list of members to a host whose etcd waits for one. The newest pod that did so records
 // what the host has, if it is evidence. One host comes after the other, and etcd goes on running meanwhile.
 func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) {
 	c.noteMemberList(p, r)
@@ -121,6 +121,7 @@ func (c *controller) replace(ctx context.Context, wanted *corev1.Pod) error {
 	wanted.Name = filesName(wanted)
 	wanted.Labels = map[string]string{appLabel: appFiles}
 	wanted.Spec.InitContainers = nil
+	wanted.Spec.Containers[0].Args = append(wanted.Spec.Containers[0].Args, skipBinary)
 	if err := c.MayWrite(ctx); err != nil {
 		return err
 	}

@@ -104,10 +104,13 @@ func (h *hosts) settle() (names []string) {
 	for range 30 {
 		h.clock.Step(time.Second)
 		h.result = pass.Result{}
-		h.refresh(h.t.Context(), h.pass(), &h.result)
+		p := h.pass()
+		h.refresh(h.t.Context(), p, &h.result)
+		h.bringBinary(h.t.Context(), p, &h.result)
 		list, err := h.Pods.Pods(namespace).List(h.t.Context(), metav1.ListOptions{})
 		h.must(err)
 		var all []any
+		before := len(names)
 		for i := range list.Items {
 			pod := &list.Items[i]
 			if pod.CreationTimestamp.IsZero() {
@@ -119,7 +122,7 @@ func (h *hosts) settle() (names []string) {
 			all = append(all, pod)
 		}
 		h.must(h.pods.Replace(all, ""))
-		if !h.result.Again {
+		if !h.result.Again && len(names) == before {
 			return names
 		}
 	}

@@ -22,7 +22,7 @@ import (
 )
 
 const (
-	// clusterAnnotation holds cluster.json of the host, filesAnnotation a digest of all other files that have no revision.
+	// clusterAnnotation holds cluster.json of the host, filesAnnotation a digest of its certificates and bundles.
 	clusterAnnotation = "etcd.openshift.io/cluster"
 	filesAnnotation   = "etcd.openshift.io/host-files"
 	// nodeAnnotation holds the UID of the Node that the pod was made for.
@@ -66,7 +66,8 @@ func (c *controller) installer(p *pass.Pass, w installerPod) (*corev1.Pod, error
 	} else {
 		tryWithHostCertificates(pod)
 	}
-	trial.Command = slices.Insert(trial.Command, len(trial.Command)-1, "--members-run="+runs.Oldest, "--member-behind="+runs.Behind)
+	trial.Command = slices.Insert(trial.Command, len(trial.Command)-1, "--members-run="+runs.Oldest, "--member-behind="+runs.Behind,
+		"--manifest="+hostResources+"/configmaps/"+podConfigMap+"/"+podKey)
 	return pod, c.fillTrial(pod, revision)
 }
 
@@ -186,7 +187,6 @@ func missingLeaves(cached corelisters.SecretLister, node string) (kinds []string
 // digest identifies the state of a node's files.
 func (c *controller) digest(node string) (string, error) {
 	sum := sha256.New()
-	fmt.Fprintln(sum, c.OperatorImage)
 	for _, leaf := range install.Leaves {
 		// The only error of a cache is that it lacks the object.
 		if pair, err := c.Secrets.Secrets(namespace).Get(leaf.Kind + "-" + node); err == nil {

@@ -131,7 +131,8 @@ func TestTheTrialRunsTheRevisionsEtcd(t *testing.T) {
 		t.Fatal(err)
 	}
 	trial := pod.Spec.InitContainers[1]
-	if want := []string{"/programs/etcd-member", "try", "--members-run=3.5.30", "--member-behind=node-c", "--"}; !slices.Equal(trial.Command, want) {
+	if want := []string{"/programs/etcd-member", "try", "--members-run=3.5.30", "--member-behind=node-c",
+		"--manifest=/etc/kubernetes/static-pod-resources/configmaps/etcd-pod/pod.yaml", "--"}; !slices.Equal(trial.Command, want) {
 		t.Errorf("command %q, want %q", trial.Command, want)
 	}
 	if trial.Image != "etcd" || len(trial.Args) == 0 || trial.Args[0] != "etcd" || !slices.Contains(trial.Args, "--client-cert-auth") {
@@ -153,8 +154,8 @@ func TestFilesAreOldWhenTheirContentIs(t *testing.T) {
 		t.Errorf("the same files: %s and %s, %v", before, again, err)
 	}
 	c.OperatorImage = "another build"
-	if after, err := c.digest("a"); after == before || err != nil {
-		t.Errorf("another program: %s, %v", after, err)
+	if after, err := c.digest("a"); after != before || err != nil {
+		t.Errorf("another build: %s, %v", after, err)
 	}
 }
 

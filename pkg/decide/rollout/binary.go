@@ -1,0 +1,29 @@
+package rollout
+
+import (
+	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+)
+
+// MayTakeBinary reports whether a node may get another build of etcd-member now, outside a revision (rule R13.11). While a voter
+// is down or missing, that build may be the cause, so no other host gets it. A node that is not at the latest revision gets the
+// build with its install.
+func MayTakeBinary(v *facts.View, name facts.NodeName) bool {
+	p := draft{View: v}
+	p.readNodes()
+	i := slices.IndexFunc(p.nodes, func(n revisionNode) bool { return n.Node == name })
+	if i < 0 || !p.MemberList.Holds() || p.Contradiction != "" {
+		return false
+	}
+	n := &p.nodes[i]
+	switch {
+	case !n.isReady() || n.pod.Revision == 0 || n.pod.Revision != p.LatestRevision || n.installs():
+		return false
+	case n.hostsVoter.Holds() && n.isDown():
+		// It has nothing to lose, and the build may be the fix.
+		return true
+	}
+	return p.otherVoterNode(name, (*revisionNode).installs) == "" &&
+		p.HealthyVoters == p.Voters && p.Desired.Known() && p.Voters >= p.Desired.Replicas
+}
