@@ -70,6 +70,32 @@
   - function: pkg/decide/rollout.revisionNode.lostManifest
     begin: return false
   breaks: wait until healthyVoters == 3 and all(revisions, .current == 1 and .target == 0)
+- scenario: lost-manifest
+  rule: R13.4
+  about: a manifest is put back at once
+  changes:
+  - function: pkg/operator/installer.MissingPods.AddFacts
+    begin: return
+  breaks: expect condition InstallerControllerProgressing
+- scenario: faulty-build
+  rule: R13.11
+  about: a build that comes without a revision reaches no host
+  changes:
+  - function: pkg/decide/rollout.MayTakeBinary
+    begin: return false
+  breaks: brought
+- scenario: restore-with-override
+  rule: R8.2
+  about: the unsafe override restarts the only voter
+  changes: &never-grows-back
+  - function: pkg/decide/rollout.draft.growsBack
+    begin: return false
+  breaks: restored-process
+- scenario: restore-with-moved-manifests
+  rule: R8.2
+  about: the unsafe override restarts the only voter
+  changes: *never-grows-back
+  breaks: restored-process
 - scenario: refused-setting
   rule: R13.6
   about: the first revision is tried, and then the new one is installed

@@ -1,0 +1,46 @@
+name: faulty-build
+about: The etcd-member of one host cannot start etcd, and the host falls back to the previous build; then a new build of the operator reaches every host and restarts no member.
+control-planes: 3
+victims: [poor]
+load: {clients: 6, writes: 240}
+max-write-gap: 10s
+min-voters: 3
+deadline: 8m
+always:
+- name: the revision stays the same
+  that: revision <= 1
+steps:
+- wait:
+    until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
+    within: 2m
+- run:
+    command:
+    - bash
+    - -c
+    - |
+      cat >brought <<'END'
+      kubectl get pods -n openshift-etcd -l app=etcd-host-binary --field-selector=status.phase=Succeeded \
+        -o jsonpath='{range .items[*]}{.spec.containers[0].image}{"\n"}{end}' | grep -cx "$$1" | grep -qx 3
+      END
+      bash brought operator
+    within: 2m
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      cd hosts/$poor/root/etc/kubernetes/static-pod-resources/etcd-host/bin
+      printf '#!/bin/sh\nexit 1\n' >faulty
+      chmod +x faulty
+      mv faulty etcd-member
+- kill-etcd: {host: $poor}
+- wait: {until: 'not member("$poor").healthy', within: 30s}
+- wait: {until: healthyVoters == 3, within: 2m}
+- run: {command: [sh, -c, 'echo OPERATOR_IMAGE=operator:next > operator.environment']}
+- operator: {do: restart}
+- run: {command: [bash, brought, 'operator:next'], within: 3m}
+# The faulty build is gone, and was not kept as the previous one.
+- run:
+    command: [sh, -c, 'cd hosts/$poor/root/etc/kubernetes/static-pod-resources/etcd-host/bin && cmp etcd-member etcd-member.previous']
+finally:
+- condition("InstallerControllerDegraded").status == "False"
