@@ -41,10 +41,11 @@ func Build(ctx context.Context, c Config, binary, manifest string, accepts func(
 	if err := Run(ctx, c); err != nil {
 		return err
 	}
-	// The last of equal flags counts. With an empty host directory, start knows no member of the real cluster.
+	// The last of equal flags counts, and the first of the addresses. With an empty host directory, and an address that no
+	// certificate has, start reaches no member of the real cluster.
 	message := filepath.Join(scratch, "termination-log")
-	c.Command = slices.Concat([]string{binary}, start[:dash], []string{
-		"--data-dir=" + c.Data, "--host-dir=" + scratch, "--logs=" + filepath.Join(scratch, "*.log"),
+	c.Command = slices.Concat([]string{binary, "start", "--address=127.0.0.2"}, start[1:dash], []string{
+		"--family=IPv4", "--data-dir=" + c.Data, "--host-dir=" + scratch,
 		"--probes=127.0.0.1:0", "--listen=127.0.0.1:0", "--termination-log=" + message,
 	}, start[dash:])
 	c.Runs.Oldest, c.starts = "", true

@@ -38,7 +38,7 @@ func TestANewBuildIsTestedWithTheHostsManifest(t *testing.T) {
 		"a flag of a sidecar":              {old: "--hourly", new: "--daily", want: "container etcd-backup: unknown flag: --daily"},
 		"a command that it lacks":          {old: "member, health]", new: "member, wealth]", want: `unknown command "wealth"`},
 		"a flag that the hook lacks":       {old: "member leave\n", new: "member leave --quickly\n", want: "unknown flag: --quickly"},
-		"a start that fails":               {old: "$(NODE_ADDRESSES)", new: "nowhere", want: "cannot start etcd: "},
+		"a start that fails":               {old: "- --\n    - etcd\n", new: "- --\n    - missing\n", want: "find etcd"},
 		"a start after which etcd exits":   {old: "--metrics=extensive", new: "--name=twice", want: "ETCD_NAME"},
 		"the build that the host has":      {old: "--family=", new: "--gone=", installed: binary},
 		"another build than the one there": {old: "--family=", new: "--gone=", installed: etcdBinary, want: "--gone"},
