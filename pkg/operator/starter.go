@@ -3,6 +3,7 @@ package operator
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -88,13 +89,22 @@ var related = []configv1.ObjectReference{
 }
 
 // Run runs the operator until ctx ends, and returns when all of its parts have ended. The caller holds the lease. Errors:
-// what cannot be started, such as a missing setting.
+// ErrRestored, or what cannot be started, such as a missing setting.
 func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Settings) error {
 	if err := settings.check(); err != nil {
 		return err
 	}
 	// "Removed" means nothing for etcd; it is reported, and nothing is written (rule R9.5).
 	management.SetOperatorNotRemovable()
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	cc, err := fenced(ctx, cc, stop)
+	if ctx.Err() != nil {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
 	c, err := newClients(cc)
 	if err != nil {
 		return err
@@ -167,6 +177,9 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	observer.Start(ctx)
 	settings.Health.Watch(loop)
 	runAll(ctx, observer, loop, controllers)
+	if errors.Is(context.Cause(ctx), ErrRestored) {
+		return ErrRestored
+	}
 	return nil
 }
 

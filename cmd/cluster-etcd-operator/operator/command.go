@@ -28,8 +28,8 @@ import (
 // component names the operator in events.
 const component = "openshift-cluster-etcd-operator"
 
-// NewCommand returns the subcommand `operator`. The command ends on SIGTERM or SIGINT, when it loses the lease, or when a file that
-// it was started from changes. Whoever runs it starts it again.
+// NewCommand returns the subcommand `operator`. The command ends on SIGTERM or SIGINT, when it loses the lease, after a restore, or
+// when a file that it was started from changes. Whoever runs it starts it again.
 func NewCommand() *cobra.Command {
 	var record string
 	// The command of this configuration would ignore the lease's times in the configuration file; it is here for what it
@@ -89,7 +89,14 @@ func run(c *cobra.Command, base *controllercmd.ControllerCommandConfig, record s
 	ctx, cancel := stopContext(changed)
 	defer cancel()
 	builder := controllercmd.NewController(component, func(ctx context.Context, cc *controllercmd.ControllerContext) error {
-		return operator.Run(ctx, cc, settings)
+		err := operator.Run(ctx, cc, settings)
+		if errors.Is(err, operator.ErrRestored) {
+			// A graceful exit releases the lease, so that the next process does not wait for it to expire.
+			klog.InfoS("Exiting to start with empty caches", "cause", err)
+			cancel()
+			return nil
+		}
+		return err
 	}, clock.RealClock{}).
 		WithKubeConfigFile(text("kubeconfig"), nil).
 		WithComponentNamespace(namespace).
