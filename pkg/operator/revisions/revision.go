@@ -6,16 +6,12 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
-	operatorv1 "github.com/openshift/api/operator/v1"
 	"github.com/openshift/library-go/pkg/controller/factory"
 	"github.com/openshift/library-go/pkg/operator/revisioncontroller"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -26,10 +22,6 @@ const (
 	Name = "RevisionController"
 	// settle is how long the sources must stay as they are, so that several changes become one revision (rule R13.2).
 	settle = 5 * time.Second
-	// unseen is how many later revisions than all others a host may have that is switched off during a restore.
-	unseen = 100
-	// restoredKey of ConfigMap etcd-pod has the id of a cluster that was restored. Package targetconfig writes it.
-	restoredKey = "restored"
 )
 
 // revisioned are the ConfigMaps that a revision holds copies of: the pod, and the CAs that etcd reads only when it starts.
@@ -59,7 +51,14 @@ func NewRevision(o *pass.Operator, config Config) pass.Controller {
 }
 
 func (c *revision) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
-	sources := c.sources(p.Objects.Etcd.Value)
+	if etcd := p.Objects.Etcd.Value; etcd != nil {
+		if repairs, err := c.repairCount(ctx, etcd.Status.LatestAvailableRevision); repairs || err != nil {
+			r.Fail(err)
+			r.Again = err == nil
+			return r
+		}
+	}
+	sources := c.sources(p)
 	c.allowed = sources != nil && c.mayCreate(ctx, p, sources, &r)
 	if c.allowed {
 		skips, err := c.skipNumbers(ctx, p)
@@ -76,13 +75,14 @@ func (c *revision) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	return r
 }
 
-// sources returns the data of all sources if the latest revision does not hold them, else nil. A source that is missing is
-// no reason for a revision: whoever writes it has not come to it yet.
-func (c *revision) sources(etcd *operatorv1.Etcd) map[string]string {
+// sources returns the data of all sources if the latest revision does not hold them or a host runs a later one, else nil.
+// A source that is missing is no reason for a revision: its controller has not written it yet.
+func (c *revision) sources(p *pass.Pass) map[string]string {
+	etcd := p.Objects.Etcd.Value
 	if etcd == nil {
 		return nil
 	}
-	all, differs := map[string]string{}, false
+	all, differs := map[string]string{}, highestKnown(p) > etcd.Status.LatestAvailableRevision
 	for _, source := range revisioned {
 		// The only error of a cache is that it lacks the object.
 		present, err := c.Cached.Get(source.Name)
@@ -153,35 +153,6 @@ func (c *revision) isConsistent(ctx context.Context, number int32) (bool, error)
 		if !maps.Equal(present.Data, copied.Data) {
 			return false, nil
 		}
-	}
-	return true, nil
-}
-
-// skipNumbers lets the first revision after a restore come after all that hosts may have (rule R17.3): the restored API server
-// knows only those from before its backup. library-go counts from the last one that is called ready.
-func (c *revision) skipNumbers(ctx context.Context, p *pass.Pass) (skips bool, err error) {
-	latest := p.Objects.Etcd.Value.Status.LatestAvailableRevision
-	copied, err := c.Cached.Get(fmt.Sprintf("etcd-pod-%d", latest))
-	if err != nil {
-		return false, nil
-	}
-	source, err := c.Cached.Get("etcd-pod")
-	if err != nil {
-		return false, fmt.Errorf("find out whether the cluster was restored: %w", err)
-	}
-	if source.Data[restoredKey] == copied.Data[restoredKey] {
-		return false, nil
-	}
-	for i := range p.Snapshot.Nodes {
-		latest = max(latest, int32(p.Snapshot.Nodes[i].Etcd.Revision))
-	}
-	number := strconv.Itoa(int(latest) + unseen)
-	_, err = c.config.Kubernetes.CoreV1().ConfigMaps(namespace).Create(ctx, &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "revision-status-" + number, Annotations: map[string]string{"operator.openshift.io/revision-ready": "true"}},
-		Data:       map[string]string{"revision": number, "reason": "the cluster was restored, and hosts may have later revisions than it knows"},
-	}, metav1.CreateOptions{FieldManager: Name})
-	if err != nil && !apierrors.IsAlreadyExists(err) {
-		return false, fmt.Errorf("skip the revisions from before the restore: %w", err)
 	}
 	return true, nil
 }
