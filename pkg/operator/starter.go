@@ -134,6 +134,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		AddFacts: []func(*facts.Snapshot){
 			strips.AddFacts, func(s *facts.Snapshot) { installer.AddFacts(s, operand.SecretLister()) }, defragmentations.AddFacts, comparisons.AddFacts,
 			new(installer.MissingPods).AddFacts,
+			func(s *facts.Snapshot) { certs.AddFacts(s, operand.ConfigMapLister()) },
 		},
 	})
 	shared := &pass.Operator{

@@ -23,6 +23,8 @@ type Decision struct {
 	ServersGetBundle bool
 	// Issue names, by Secret, the signer of each certificate that is issued now.
 	Issue map[string]CA
+	// RestoreIsTrusted: the restored certificates and bundles may reach the hosts.
+	RestoreIsTrusted bool
 	// Waits says what waits, and for what.
 	Waits []reason.Finding
 }
@@ -52,6 +54,7 @@ func Decide(f Facts) Decision {
 	p.change()
 	p.judgeSignerInUse()
 	p.judgeServers()
+	p.judgeRestored()
 	p.judgeAge()
 	return p.Decision
 }
@@ -203,6 +206,9 @@ func (p *draft) presented() (all []CA) {
 	}
 	for i := range p.Members {
 		all = append(all, p.Members[i].Serves...)
+	}
+	if p.Restored != nil {
+		all = append(all, p.Restored.CAs...)
 	}
 	return all
 }

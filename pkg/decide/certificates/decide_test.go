@@ -33,6 +33,13 @@ func TestDecide(t *testing.T) {
 			f.Members[i].Trusts, f.APIServers[i].Trusts, f.Members[i].Answers = f.Bundle, f.Bundle, facts.True
 		}
 	}
+	// restored: the hosts use S7, which the bundle and the latest revision have by now. The status of API servers is the backup's.
+	restored := func(serversTrust ...CA) func(*Facts) {
+		return func(f *Facts) {
+			f.Bundle = []CA{"S1", "S7"}
+			f.Restored = &Restored{CAs: []CA{"S7"}, ServersTrust: serversTrust, Revision: f.Bundle}
+		}
+	}
 	// Only the controller gives these.
 	given := map[reason.Reason]bool{reason.ClocksDisagree: true, reason.SecretIsTaken: true, reason.ChangingSigner: true}
 	for name, test := range map[string]struct {
@@ -42,6 +49,28 @@ func TestDecide(t *testing.T) {
 		serversWait bool
 	}{
 		"nothing has changed": {},
+		"restored, and API servers still trust the backup's CA": {
+			edits: []func(*Facts){restored("S1", "S7")},
+			want:  Decision{RestoreIsTrusted: true},
+		},
+		"restored, and the latest revision lacks the hosts' CA": {
+			edits: []func(*Facts){restored("S1", "S7"), func(f *Facts) { f.Restored.Revision = []CA{"S1"} }},
+			want:  Decision{Waits: wait(reason.RestoreWaitsForTrust, "signer", "the latest revision of etcd")},
+		},
+		"restored, and API servers have dropped the backup's CA": {
+			edits: []func(*Facts){restored("S7")},
+			want:  Decision{Waits: wait(reason.RestoreWaitsForTrust, "signer", "the API server on node a")},
+		},
+		"restored, and API servers were not probed": {
+			edits: []func(*Facts){restored("S7"), func(f *Facts) { f.Probed, f.APIServerList, f.APIServers = false, facts.Unknown, nil }},
+			want:  Decision{NeedsProbe: true, Waits: wait(reason.RestoreWaitsForTrust, "signer", "every API server")},
+		},
+		"restored, and API servers have restarted, except on a lost node": {
+			edits: []func(*Facts){restored("S7"), func(f *Facts) {
+				f.APIServers[0].Trusts, f.APIServers[1].Trusts, f.APIServers[2].Lost = f.Bundle, f.Bundle, true
+			}},
+			want: Decision{RestoreIsTrusted: true},
+		},
 		"the signer was deleted": {
 			edits: []func(*Facts){func(f *Facts) { f.Newest = stored("") }},
 			want:  Decision{Make: true},

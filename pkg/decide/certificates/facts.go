@@ -40,6 +40,8 @@ type Facts struct {
 	Bundle []CA
 	// Leaves are the certificates that there should be.
 	Leaves []Leaf
+	// Restored is nil unless a backup with other CAs was restored and the hosts still wait for its certificates.
+	Restored *Restored
 
 	// Probed: Members and APIServers were probed. MemberList is True if Members has everybody, and APIServerList likewise.
 	Probed                    bool
@@ -98,4 +100,6 @@ type APIServer struct {
 	// Trusts are the CAs in the bundle that it started with; empty if it has a newer revision to take. So a server that trusts
 	// anybody also has the present certificate.
 	Trusts []CA
+	// Lost: its node is not Ready or gone.
+	Lost bool
 }

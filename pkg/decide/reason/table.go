@@ -49,6 +49,7 @@ const (
 	R14_4 Rule = "R14.4"
 	R14_6 Rule = "R14.6"
 	R14_7 Rule = "R14.7"
+	R14_9 Rule = "R14.9"
 	R15_2 Rule = "R15.2"
 	R15_7 Rule = "R15.7"
 	R16_1 Rule = "R16.1"
@@ -270,6 +271,7 @@ const (
 	SignerWaitsForOther         Reason = "SignerWaitsForOther"
 	ChangingSigner              Reason = "ChangingSigner"
 	WaitingForTrust             Reason = "WaitingForTrust"
+	RestoreWaitsForTrust        Reason = "RestoreWaitsForTrust"
 	WaitingForServedCertificate Reason = "WaitingForServedCertificate"
 	CertificatesWaitForVoter    Reason = "CertificatesWaitForVoter"
 	SecretIsTaken               Reason = "SecretIsTaken"
@@ -781,8 +783,8 @@ var Entries = []Entry{
 		Message: "node {subject} was to take a revision that is no longer the latest",
 		Unblock: "nothing: that install is taken back, and the node takes the latest one"},
 	{Reason: NodeUnfitForInstall, Rule: R8_2, Group: "Rollout",
-		Message: "node {subject} cannot take a revision: its last install failed and is repeated after a pause, or its certificates are missing",
-		Unblock: "see conditions NodeInstallerDegraded and EtcdCertSignerControllerDegraded", DegradedAfter: 60 * time.Minute},
+		Message: "node {subject} cannot take a revision: its last install failed and is repeated after a pause, or its certificates are missing or not trusted yet",
+		Unblock: "see conditions NodeInstallerDegraded and EtcdCertSignerControllerProgressing", DegradedAfter: 60 * time.Minute},
 	{Reason: InstallWaitsForNode, Rule: R8_2, Group: "Rollout",
 		Message: "node {subject} takes no revision until it is Ready",
 		Unblock: "bring node {subject} back, or delete its Machine", DegradedAfter: 60 * time.Minute},
@@ -849,6 +851,9 @@ var Entries = []Entry{
 	{Reason: WaitingForTrust, Rule: R14_3, Group: "Certificates",
 		Message: "certificates are issued from the new signer in Secret {subject} of openshift-etcd when {other} trusts it",
 		Unblock: "see condition InstallerControllerProgressing and ClusterOperators kube-apiserver, openshift-apiserver and authentication; bring back a node that is lost, or delete its Machine"},
+	{Reason: RestoreWaitsForTrust, Rule: R14_9, Group: "Certificates",
+		Message: "the restored backup has other CAs for {subject} than the hosts; installs wait until {other} trusts both",
+		Unblock: "see the RevisionControllerProgressing condition and the kube-apiserver, openshift-apiserver and authentication ClusterOperators; delete the Machine of a node that is lost", DegradedAfter: 60 * time.Minute},
 	{Reason: WaitingForServedCertificate, Rule: R14_4, Group: "Certificates",
 		Message: "the next node gets its certificates when etcd on node {subject} serves the one that is stored",
 		Unblock: "see pod etcd-host-files-{subject} in openshift-etcd"},

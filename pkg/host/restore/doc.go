@@ -7,6 +7,7 @@
 //	others.go   removes the other members from the old cluster; hosts.go asks them when it has no quorum
 //	prepare.go  restores into a folder beside the data, and sees that etcd serves it
 //	unpack.go   runs etcdutl
+//	trust.go    lets the host and the restored data trust each other's CAs
 //	plan.go     what is lost, and how long it takes
 //	disable.go  keeps etcd from starting with the data of the old cluster on this host
 //

@@ -98,9 +98,9 @@ func missingKeys(needed []string, b backup.Backup, resources string) (missing, a
 	return missing, archived, nil
 }
 
-// hostEncryption returns the configuration of this host's API server, and its path; no path if there is no API server.
+// apiServerDirectory returns the directory with the files of this host's API server; empty if there is none.
 // OpenShift's older restore procedure moves the manifest away, and then the newest revision counts.
-func hostEncryption(resources string) (e encryption, file string, err error) {
+func apiServerDirectory(resources string) string {
 	const prefix = "kube-apiserver-pod-"
 	revision := 0
 	manifest, _ := os.ReadFile(filepath.Join(resources, "..", "manifests", "kube-apiserver-pod.yaml"))
@@ -114,9 +114,18 @@ func hostEncryption(resources string) (e encryption, file string, err error) {
 		}
 	}
 	if revision == 0 {
+		return ""
+	}
+	return filepath.Join(resources, prefix+strconv.Itoa(revision))
+}
+
+// hostEncryption returns the configuration of this host's API server, and its path; no path if there is no API server.
+func hostEncryption(resources string) (e encryption, file string, err error) {
+	directory := apiServerDirectory(resources)
+	if directory == "" {
 		return e, "", nil
 	}
-	file = filepath.Join(resources, prefix+strconv.Itoa(revision), encryptionFile)
+	file = filepath.Join(directory, encryptionFile)
 	text, err := os.ReadFile(file)
 	if err == nil {
 		err = yaml.Unmarshal(text, &e)
@@ -129,34 +138,41 @@ func hostEncryption(resources string) (e encryption, file string, err error) {
 
 // archivedEncryption returns the configuration in a backup's archive of static pods; an empty one if there is none.
 func archivedEncryption(b backup.Backup) (e encryption, err error) {
+	text, err := archivedFile(b, "kube-apiserver-pod-*/"+encryptionFile)
+	if err == nil {
+		if err = yaml.Unmarshal(text, &e); err != nil {
+			err = fmt.Errorf("read the encryption configuration that is archived beside %s: %w", b.Snapshot, err)
+		}
+	}
+	return e, err
+}
+
+// archivedFile returns the first file that matches a pattern in a backup's archive of static pods; nil if there is none.
+func archivedFile(b backup.Backup, pattern string) (text []byte, err error) {
 	name := "static_kuberesources_" + strings.TrimSuffix(strings.TrimPrefix(b.Snapshot, "snapshot_"), ".db") + ".tar.gz"
 	file, err := os.Open(filepath.Join(b.Folder, name))
 	if errors.Is(err, fs.ErrNotExist) {
-		return e, nil
+		return nil, nil
 	}
 	if err != nil {
-		return e, err
+		return nil, err
 	}
 	defer file.Close()
 	unzipped, err := gzip.NewReader(file)
 	for archive := tar.NewReader(unzipped); err == nil; {
 		var header *tar.Header
 		if header, err = archive.Next(); errors.Is(err, io.EOF) {
-			return e, nil
+			return nil, nil
 		} else if err != nil {
 			break
 		}
-		if matches, _ := path.Match("static-pod-resources/kube-apiserver-pod-*/"+encryptionFile, path.Clean(header.Name)); matches {
-			var text []byte
+		if matches, _ := path.Match("static-pod-resources/"+pattern, path.Clean(header.Name)); matches {
 			if text, err = io.ReadAll(io.LimitReader(archive, encryptionLimit)); err == nil {
-				err = yaml.Unmarshal(text, &e)
-			}
-			if err == nil {
-				return e, nil
+				return text, nil
 			}
 		}
 	}
-	return e, fmt.Errorf("read %s: %w", file.Name(), err)
+	return nil, fmt.Errorf("read %s: %w", file.Name(), err)
 }
 
 // AddKeys lets this host's API server read with the encryption keys of the newest backup in a directory, and restarts it.

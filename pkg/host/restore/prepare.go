@@ -79,6 +79,9 @@ func (r *restoring) try(ctx context.Context, work string) error {
 		if err := r.client.RecordRestore(ctx, endpoint, etcdclient.Restore{Source: r.source, Time: r.Now()}); err != nil {
 			return err
 		}
+		if err := r.recordCAs(ctx, endpoint); err != nil {
+			return err
+		}
 		return r.client.AddReplaced(ctx, endpoint, replaced)
 	})
 }

@@ -68,6 +68,8 @@ type restoring struct {
 	client   *etcdclient.Client
 	backup   backup.Backup
 	contents backup.Contents
+	// backupCAs are the backup's CA bundles, by their file names.
+	backupCAs map[string]cas
 	// address is this host's, cluster what it remembers of the members, and data whose data it has.
 	address string
 	cluster start.Cluster
@@ -147,6 +149,9 @@ func Run(ctx context.Context, c Config) error {
 	err = r.claim(ctx, true)
 	if err == nil {
 		err = r.takeVotes(ctx)
+	}
+	if err == nil {
+		err = r.trustBackup(ctx)
 	}
 	if err == nil {
 		err = r.publish(ctx, work)

@@ -37,8 +37,9 @@ func (r *reconciler) readAPIServers(ctx context.Context, j *judged, p *pass.Pass
 	statuses := p.Objects.KubeAPIServer.Value.Status.NodeStatuses
 	// The resource is written before its status.
 	j.facts.APIServerList = facts.Known(len(statuses) > 0)
+	view := facts.NewView(&p.Snapshot)
 	for _, s := range statuses {
-		known := certificates.APIServer{Name: "the API server on node " + s.NodeName}
+		known := certificates.APIServer{Name: "the API server on node " + s.NodeName, Lost: view.Node(facts.NodeName(s.NodeName)).Lost()}
 		// With a newer revision it may get another certificate.
 		if s.CurrentRevision > 0 && s.CurrentRevision == p.Objects.KubeAPIServer.Value.Status.LatestAvailableRevision {
 			known.Trusts = r.revisionOf(ctx, apiServerNamespace, apiServerBundle, int(s.CurrentRevision), bundleKey)

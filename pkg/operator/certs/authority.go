@@ -106,7 +106,7 @@ func (r *reconciler) judge(ctx context.Context, a *authority, p *pass.Pass) *jud
 			j.facts.OtherChanges = other.signer
 		}
 	}
-	j.facts.Bundle = idsOf(r.trusted(a))
+	j.facts.Bundle, j.facts.Restored = idsOf(r.trusted(a)), r.factsOfRestore(ctx, a, p)
 	for i := range r.leaves {
 		leaf := &r.leaves[i]
 		switch {
@@ -175,6 +175,9 @@ func (r *reconciler) carryOut(ctx context.Context, j *judged, p *pass.Pass) {
 	if r.bundle(ctx, j) {
 		r.serversGetBundle = r.serversGetBundle || j.authority == &server && j.ServersGetBundle
 		r.certificates(ctx, j)
+		if j.RestoreIsTrusted {
+			r.restoreIsTrusted++
+		}
 	}
 }
 
@@ -271,7 +274,7 @@ func (r *reconciler) trusted(a *authority) []*x509.Certificate {
 	return union(parse(r.configMaps[a.bundle].Data[bundleKey]), parse(r.configMaps[allBundles].Data[a.key]), r.copied[a])
 }
 
-// known are the trusted CAs, those of both signers, and those that stored certificates bring with them.
+// known are the trusted CAs, those of a restore's record and of both signers, and those that stored certificates bring with them.
 func (r *reconciler) known(a *authority) map[certificates.CA]*x509.Certificate {
 	known := map[certificates.CA]*x509.Certificate{}
 	add := func(all []*x509.Certificate) {
@@ -280,6 +283,7 @@ func (r *reconciler) known(a *authority) map[certificates.CA]*x509.Certificate {
 		}
 	}
 	add(r.trusted(a))
+	add(r.restoredCAs(a))
 	for _, name := range []string{a.signer, a.inUse()} {
 		if signer := r.signerIn(name); signer != nil {
 			add(signer.Config.Certs[:1])

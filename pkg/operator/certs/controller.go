@@ -21,6 +21,7 @@ import (
 	"k8s.io/client-go/tools/cache"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -73,7 +74,8 @@ func New(o *pass.Operator, kube kubernetes.Interface, informers informers.Shared
 
 // note asks for a pass, and makes that pass reconcile.
 func (c *controller) note(object any) {
-	if configMap, ok := object.(*corev1.ConfigMap); ok && !slices.Contains(bundles, configMap.Name) {
+	if configMap, ok := object.(*corev1.ConfigMap); ok && !slices.Contains(bundles, configMap.Name) &&
+		configMap.Name != restoredcas.Name {
 		return
 	}
 	c.changed.Store(true)
@@ -142,6 +144,9 @@ type reconciler struct {
 	// secrets and configMaps are what openshift-etcd has, by name.
 	secrets    map[string]*corev1.Secret
 	configMaps map[string]*corev1.ConfigMap
+	// restored is the record of a restore, or nil. restoreIsTrusted counts the authorities that no longer need it.
+	restored         *corev1.ConfigMap
+	restoreIsTrusted int
 	// copied are the CAs that others have, where openshift-etcd knows none any more.
 	copied map[*authority][]*x509.Certificate
 	// revisions are copies of bundles that were read, by namespace and name.
@@ -184,6 +189,7 @@ func (r *reconciler) run(ctx context.Context, p *pass.Pass) {
 	r.allBundles(ctx, p.Snapshot.LatestRevision)
 	r.allCertificates(ctx)
 	r.copies(ctx)
+	r.finishRestore(ctx)
 	r.forget(ctx)
 	r.measure()
 }
@@ -206,6 +212,9 @@ func (r *reconciler) read(ctx context.Context) error {
 			return fmt.Errorf("read ConfigMap %s: %w", name, err)
 		}
 		r.configMaps[name] = configMap
+	}
+	if err := r.readRestored(ctx); err != nil {
+		return err
 	}
 	return r.readCopies(ctx)
 }

@@ -6,6 +6,7 @@
 //	authority.go   signers and bundles
 //	leaf.go        certificates of members and clients
 //	wake.go        goes on after a sleep in which all of them expired
+//	restored.go    trusts the CAs of the hosts after a restore across a rotation
 //	probe.go       whom members and API servers trust, and what members serve
 //	store.go       how Secrets are written, and copies for other namespaces
 //	initial.go     what a new cluster begins with, for `render`

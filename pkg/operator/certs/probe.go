@@ -17,6 +17,7 @@ import (
 
 	"github.com/openshift/library-go/pkg/crypto"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/certificates"
@@ -102,6 +103,10 @@ func (r *reconciler) revisionOf(ctx context.Context, namespace, name string, rev
 	copied := r.revisions[namespace+name]
 	if copied == nil {
 		read, err := r.core.ConfigMaps(namespace).Get(ctx, name, metav1.GetOptions{})
+		if apierrors.IsNotFound(err) {
+			// After a restore, hosts run revisions that the API does not know.
+			return nil
+		}
 		if err != nil {
 			r.Fail(fmt.Errorf("read ConfigMap %s in %s: %w", name, namespace, err))
 			return nil

@@ -78,10 +78,12 @@ func (r *reconciler) copies(ctx context.Context) {
 }
 
 // withoutNewest returns the bundle for API servers that have no certificate from the newest signer yet. What is stored stays,
-// unless it lacks another CA: so it is after a sleep in which all of them expired.
+// unless it lacks another CA: so it is after a restore, and after a sleep in which all of them expired.
 func (r *reconciler) withoutNewest(stored, bundle string) string {
 	newest := r.signerIn(server.signer)
-	wanted := slices.DeleteFunc(parse(bundle), func(ca *x509.Certificate) bool { return newest != nil && ca.Equal(newest.Config.Certs[0]) })
+	wanted := slices.DeleteFunc(parse(bundle), func(ca *x509.Certificate) bool {
+		return newest != nil && ca.Equal(newest.Config.Certs[0]) && !slices.ContainsFunc(parse(stored), ca.Equal)
+	})
 	if !slices.ContainsFunc(wanted, func(ca *x509.Certificate) bool { return !slices.ContainsFunc(parse(stored), ca.Equal) }) {
 		return stored
 	}

@@ -72,7 +72,7 @@ func (a *api) done(verb, namespace, name string) error {
 }
 
 func newAPI(objects ...runtime.Object) *api {
-	a := &api{Clientset: kubefake.NewClientset(), left: -1}
+	a := &api{Clientset: kubefake.NewSimpleClientset(), left: -1}
 	for _, object := range objects {
 		a.store(object.DeepCopyObject())
 	}

@@ -15,6 +15,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -26,7 +27,7 @@ const (
 	retryFiles = time.Minute
 	// restoredCAs is a ConfigMap that a restore leaves until the bundles trust the CAs of both the backup and the hosts. The
 	// restored certificates must not reach a host before that.
-	restoredCAs = "etcd-restored-cas"
+	restoredCAs = restoredcas.Name
 )
 
 // refresh brings what has no revision to a host whose copy is old (rule R13.10): leaf certificates and CAs for the next start;

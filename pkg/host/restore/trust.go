@@ -1,0 +1,225 @@
+package restore
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"crypto/x509"
+	"encoding/json"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
+)
+
+// bundlesDirectory has etcd's CA bundles, below etcd-certs and below each etcd-pod-N.
+const bundlesDirectory = "configmaps/etcd-all-bundles"
+
+var (
+	bundleKeys = []string{restoredcas.ServerKey, restoredcas.MetricsKey}
+	// storagePrefixes are those of OpenShift's API servers and of upstream's.
+	storagePrefixes = []string{"/kubernetes.io", "/registry"}
+
+	certificateBlock = regexp.MustCompile(`(?s)-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----`)
+)
+
+// cas is a bundle of CA certificates.
+type cas []*x509.Certificate
+
+// parseCAs also finds the certificates in a stored ConfigMap, since protobuf keeps text as it is.
+func parseCAs(text []byte) (all cas) {
+	for _, found := range certificateBlock.FindAll(text, -1) {
+		if block, _ := pem.Decode(found); block != nil {
+			if ca, err := x509.ParseCertificate(block.Bytes); err == nil {
+				all = append(all, ca)
+			}
+		}
+	}
+	return all
+}
+
+func (c cas) has(ca *x509.Certificate) bool { return slices.ContainsFunc(c, ca.Equal) }
+
+func (c cas) without(other cas) cas { return slices.DeleteFunc(slices.Clone(c), other.has) }
+
+func (c cas) equal(other cas) bool { return len(c.without(other))+len(other.without(c)) == 0 }
+
+func (c cas) String() string {
+	var text strings.Builder
+	for _, ca := range c {
+		text.Write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: ca.Raw}))
+	}
+	return text.String()
+}
+
+// recordCAs compares the CAs of the restored data, which the endpoint serves, with those of this host. If they differ,
+// it records the host's in the restored data, where the operator finds them (R14.9).
+func (r *restoring) recordCAs(ctx context.Context, endpoint string) error {
+	configMaps, err := r.readBackupCAs(ctx, endpoint)
+	if err != nil || configMaps == "" {
+		return err
+	}
+	host := map[string]cas{}
+	// A backup that was made while an earlier restore was healing has that restore's record.
+	earlier, err := r.client.ReadKey(ctx, endpoint, configMaps+restoredcas.Name)
+	if err != nil {
+		return err
+	}
+	differs := earlier != ""
+	for _, key := range bundleKeys {
+		text, err := os.ReadFile(filepath.Join(r.resources(), "etcd-certs", bundlesDirectory, key))
+		if errors.Is(err, fs.ErrNotExist) && key == restoredcas.ServerKey {
+			text, err = os.ReadFile(r.TLS.Authorities)
+		}
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("read the CAs of this host: %w", err)
+		}
+		host[key] = parseCAs(text)
+		differs = differs || !host[key].equal(r.backupCAs[key])
+	}
+	if !differs {
+		return nil
+	}
+	if err := r.checkCAs(host[restoredcas.ServerKey]); err != nil {
+		return err
+	}
+	// API servers also read objects that are stored as JSON, and unencrypted ones while encryption is on.
+	record, err := json.Marshal(map[string]any{
+		"apiVersion": "v1", "kind": "ConfigMap",
+		"metadata": map[string]string{
+			"namespace": restoredcas.Namespace, "name": restoredcas.Name, "uid": rand.Text(),
+			"creationTimestamp": r.Now().UTC().Format(time.RFC3339),
+		},
+		"data": map[string]string{
+			restoredcas.ServerKey: host[restoredcas.ServerKey].String(), restoredcas.MetricsKey: host[restoredcas.MetricsKey].String(),
+			restoredcas.APIServerKey: r.trustedByAPIServer(host[restoredcas.ServerKey]).String(),
+		},
+	})
+	if err != nil {
+		return err
+	}
+	return r.client.WriteKey(ctx, endpoint, configMaps+restoredcas.Name, string(record))
+}
+
+// readBackupCAs fills backupCAs, and returns the prefix of the keys of etcd's ConfigMaps; empty if there are none.
+func (r *restoring) readBackupCAs(ctx context.Context, endpoint string) (configMaps string, err error) {
+	for _, prefix := range storagePrefixes {
+		configMaps = prefix + "/configmaps/" + restoredcas.Namespace + "/"
+		r.backupCAs = map[string]cas{}
+		found := false
+		for key, name := range map[string]string{restoredcas.ServerKey: "etcd-ca-bundle", restoredcas.MetricsKey: "etcd-metrics-ca-bundle"} {
+			stored, err := r.client.ReadKey(ctx, endpoint, configMaps+name)
+			if err != nil {
+				return "", err
+			}
+			found, r.backupCAs[key] = found || stored != "", parseCAs([]byte(stored))
+		}
+		if !found {
+			continue
+		}
+		if len(r.backupCAs[restoredcas.ServerKey]) > 0 || r.own || r.Undo {
+			return configMaps, nil
+		}
+		// They are encrypted. The archive has the bundles that etcd ran with.
+		for _, key := range bundleKeys {
+			text, err := archivedFile(r.backup, path.Join("etcd-pod-*", bundlesDirectory, key))
+			if err != nil {
+				fmt.Fprintf(r.Out, "WARNING: cannot read the backup's %s: %v\n", key, err)
+			}
+			r.backupCAs[key] = parseCAs(text)
+		}
+		return configMaps, nil
+	}
+	return "", nil
+}
+
+// checkCAs says what the other CAs mean, and refuses if the operator could not reach etcd after the restore.
+func (r *restoring) checkCAs(host cas) error {
+	backup, problem := r.backupCAs[restoredcas.ServerKey], ""
+	switch {
+	case r.own || r.Undo:
+	case len(backup) == 0 && slices.ContainsFunc(host, r.existedAtBackup):
+		fmt.Fprintln(r.Out, "The backup's CAs are unknown, but this host trusts a CA that is older than the backup.")
+	case len(backup) == 0:
+		problem = "the backup's CAs are unknown, since its ConfigMaps are encrypted, and this host may no longer trust them: " +
+			"put its static_kuberesources_*.tar.gz beside the snapshot"
+	// After `etcd-member wake`, the host still has the expired CA, and the operator finds the signer that replaced it.
+	case !slices.ContainsFunc(backup, func(ca *x509.Certificate) bool { return r.Now().Before(ca.NotAfter) || host.has(ca) }):
+		problem = "all CAs of the backup have expired, so neither the operator nor a restarted API server could reach etcd: " +
+			"restore a newer backup"
+	case !backup.equal(host):
+		fmt.Fprintln(r.Out, "etcd's CA was rotated since the backup. The cluster will trust both CAs, and return to the backup's signer.")
+	}
+	if problem != "" && !r.Force {
+		return errors.New(problem + ", or add --force to restore it anyway")
+	}
+	if problem != "" {
+		fmt.Fprintf(r.Out, "WARNING: %s.\n", problem)
+	}
+	return nil
+}
+
+// existedAtBackup reports whether a CA is older than the backup, which makes it likely that the host trusts the backup's
+// CA. The name of a snapshot has its time, in an unknown time zone.
+func (r *restoring) existedAtBackup(ca *x509.Certificate) bool {
+	const layout, zones = "snapshot_2006-01-02_150405", 15 * time.Hour
+	made, err := time.Parse(layout, r.backup.Snapshot[:min(len(layout), len(r.backup.Snapshot))])
+	return err == nil && ca.NotBefore.Add(zones).Before(made)
+}
+
+// trustedByAPIServer returns those of etcd's CAs that the API server on this host trusts too. Without its files that is
+// all of them: API servers drop a CA only after every member has.
+func (r *restoring) trustedByAPIServer(host cas) cas {
+	directory := apiServerDirectory(r.resources())
+	text, err := os.ReadFile(filepath.Join(directory, "configmaps/etcd-serving-ca/ca-bundle.crt"))
+	if directory == "" || err != nil {
+		return host
+	}
+	return host.without(host.without(parseCAs(text)))
+}
+
+// trustBackup adds the backup's CAs to the bundles on this host, so that the restored etcd accepts the certificates
+// that the operator and restarted API servers get from the restored data. The next revision has both as well.
+func (r *restoring) trustBackup(ctx context.Context) error {
+	if len(r.backupCAs[restoredcas.ServerKey]) == 0 {
+		return nil
+	}
+	// Installers replace the same files.
+	lock, err := files.Lock(r.resources())
+	if err != nil {
+		return fmt.Errorf("wait for installers: %w", err)
+	}
+	defer lock.Close()
+	for key, backup := range r.backupCAs {
+		// The manifest, which names the revision, may have been moved away.
+		bundles, err := fs.Glob(os.DirFS(r.resources()), path.Join("etcd-*", bundlesDirectory, key))
+		for _, bundle := range bundles {
+			err = errors.Join(err, addCAs(ctx, filepath.Join(r.resources(), bundle), backup))
+		}
+		if err != nil {
+			return fmt.Errorf("add the backup's CAs to this host's: %w", err)
+		}
+	}
+	return nil
+}
+
+func addCAs(ctx context.Context, bundle string, more cas) error {
+	text, err := os.ReadFile(bundle)
+	if missing := more.without(parseCAs(text)); err == nil && len(missing) > 0 {
+		err = files.Replace(ctx, bundle, fmt.Appendf(bytes.TrimSpace(text), "\n%s", missing))
+	}
+	return err
+}
+
+// resources is the directory with the files of all static pods.
+func (r *restoring) resources() string { return filepath.Dir(filepath.Clean(r.HostFolder)) }
