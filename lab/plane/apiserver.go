@@ -92,7 +92,13 @@ func (p *Plane) reviseAPIServer(ctx context.Context, input apiServerInput) error
 		"config": {"config.yaml": input.servers}, "etcd-serving-ca": {"ca-bundle.crt": input.authorities},
 	} {
 		copied := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name + "-" + strconv.Itoa(revision)}, Data: data}
-		if _, err := p.client.CoreV1().ConfigMaps(apiServerNamespace).Create(ctx, copied, metav1.CreateOptions{}); err != nil && !apierrors.IsAlreadyExists(err) {
+		configMaps := p.client.CoreV1().ConfigMaps(apiServerNamespace)
+		_, err := configMaps.Create(ctx, copied, metav1.CreateOptions{})
+		if apierrors.IsAlreadyExists(err) {
+			// An attempt with other input has failed.
+			_, err = configMaps.Update(ctx, copied, metav1.UpdateOptions{})
+		}
+		if err != nil {
 			return fmt.Errorf("make revision %d of the API server: %w", revision, err)
 		}
 	}

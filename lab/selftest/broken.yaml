@@ -512,6 +512,27 @@
   - function: pkg/operator/revisions.revision.skipNumbers
     begin: return false, nil
   breaks: wait until revision > 100
+- scenario: restore-across-a-rotation
+  rule: R14.9
+  about: the operator ignores the CAs that the restore has recorded
+  changes:
+  - function: pkg/operator/certs.reconciler.readRestored
+    begin: return nil
+  breaks: wait until healthyVoters == 3 and revision > 100
+- scenario: restore-across-two-rotations
+  rule: R14.9
+  about: hosts never get the restored certificates
+  changes:
+  - function: pkg/decide/certificates.draft.firstBehindRestore
+    begin: return "every API server"
+  breaks: wait until healthyVoters == 3 and revision > 100
+- scenario: all-secrets-deleted
+  rule: R14.5
+  about: installs wait for certificates that wait for an install
+  changes:
+  - function: pkg/operator/installer.missingLeaves
+    begin: return nil
+  breaks: wait until revision >= 2
 - scenario: restore-after-replacement
   rule: R17.3
   about: nobody joins a cluster of one

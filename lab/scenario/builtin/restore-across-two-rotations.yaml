@@ -1,0 +1,72 @@
+name: restore-across-two-rotations
+about: A backup is restored whose CA neither hosts nor API servers trust any more, and then once more; three members serve again each time, and nobody helps.
+control-planes: 3
+api-server-operator: true
+load: {clients: 3, writes: 15}
+deadline: 30m
+steps:
+- wait:
+    until: healthyVoters == 3 and count(guards, .ready) == 3 and len(revisions) == 3 and all(revisions, .current == 1)
+    within: 4m
+- run:
+    command:
+    - bash
+    - -c
+    - |
+      on() { host=$$1; shift; nsenter -m -n -p -t "$$(pgrep -f "[h]ostname-override=$$host ")" "$$@"; }
+      on master-0 /etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member backup /var/lib/for-later
+    within: 3m
+- delete:
+    object: {apiVersion: v1, kind: Secret, namespace: openshift-etcd, name: etcd-signer}
+- wait:
+    until: revision == 2 and healthyVoters == 3 and all(revisions, .current == 2 and .target == 0)
+    within: 8m
+- run:
+    command:
+    - sh
+    - -c
+    - 'signer() { kubectl get secret -n openshift-etcd $$1 -o jsonpath="{.data.tls\.crt}"; }; test -n "$$(signer etcd-signer)" && test "$$(signer etcd-signer)" = "$$(signer etcd-signer-in-use)"'
+    within: 6m
+# With the second rotation the backup's CA leaves all bundles.
+- delete:
+    object: {apiVersion: v1, kind: Secret, namespace: openshift-etcd, name: etcd-signer}
+- wait:
+    until: revision == 3 and healthyVoters == 3 and all(revisions, .current == 3 and .target == 0)
+    within: 8m
+- run:
+    command:
+    - sh
+    - -c
+    - 'signer() { kubectl get secret -n openshift-etcd $$1 -o jsonpath="{.data.tls\.crt}"; }; test -n "$$(signer etcd-signer)" && test "$$(signer etcd-signer)" = "$$(signer etcd-signer-in-use)"'
+    within: 6m
+- run:
+    command:
+    - bash
+    - -c
+    - |
+      on() { host=$$1; shift; nsenter -m -n -p -t "$$(pgrep -f "[h]ostname-override=$$host ")" "$$@"; }
+      on master-0 /etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member restore /var/lib/for-later
+    within: 5m
+- wait:
+    until: healthyVoters == 3 and revision > 100 and all(revisions, .current == revision and .target == 0)
+    within: 8m
+# The hosts have the first revision that followed this backup, so the next one needs another number.
+- run:
+    command:
+    - bash
+    - -c
+    - |
+      on() { host=$$1; shift; nsenter -m -n -p -t "$$(pgrep -f "[h]ostname-override=$$host ")" "$$@"; }
+      on master-0 /etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member restore /var/lib/for-later
+    within: 5m
+- wait:
+    until: healthyVoters == 3 and revision > 200 and all(revisions, .current == revision and .target == 0)
+    within: 8m
+# All members serve certificates from the backup's signer again.
+- run:
+    command:
+    - sh
+    - -c
+    - kubectl get secret -n openshift-etcd etcd-signer -o jsonpath='{.data.tls\.crt}' | base64 -d > signer.crt && ETCDCTL_CACERT=signer.crt etcdctl endpoint health
+    within: 3m
+- run: {command: [kubectl, get, --raw, /readyz/etcd], within: 1m}
