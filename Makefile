@@ -79,10 +79,12 @@ test-race: ## Run the unit tests under the race detector
 .PHONY: test-model
 test-model: ## Explore sequences of moves with the model checker, default size
 	GOMEMLIMIT=$(MODEL_MEMORY) $(GO) test -count=1 -v -timeout 20m -skip '^TestModelFull$$' ./test/model/... -rapid.checks=$(WALKS) -rapid.seed=$(WALK_SEED) -rapid.nofailfile
+	$(GO) test -count=1 -v -timeout 20m ./test/recovery/...
 
 .PHONY: test-model-full
 test-model-full: ## Explore the larger worlds with the model checker as well (a quarter of an hour)
 	MODEL_FULL=1 GOMEMLIMIT=$(MODEL_MEMORY) $(GO) test -count=1 -v -timeout 12h -run '^TestModelFull$$' ./test/model/...
+	MODEL_FULL=1 GOMEMLIMIT=$(MODEL_MEMORY) $(GO) test -count=1 -v -timeout 1h -run '^TestRecoveryFull$$' ./test/recovery/...
 
 .PHONY: test-exhaustive-full
 test-exhaustive-full: ## Enumerate the small worlds with none left out as alike another one (minutes)

@@ -1,0 +1,18 @@
+// Package recovery tries every order of faults, restores and repairs in a cluster of three or five hosts. Hosts, the
+// restore command and the operator move as the shipped decisions say: start.Decide, start.Fence, start.Superseded,
+// restore.Decide and decide.About. How they gather their facts, and etcd itself, are written here a second time.
+//
+// Three properties must hold in every state:
+//
+//   - One cluster: a cluster that a restore has replaced never has quorum again.
+//   - Last copy: no program destroys the last copy of an acknowledged write. Backups do not count, since they are pruned.
+//   - Way back: all hosts can become voters again without a further fault, and without a restore unless quorum is lost
+//     for good.
+//
+// The first property cannot hold without assumptions. They are listed in assumptions.go, and a test shows that each one is
+// needed.
+//
+// Raft is taken to be correct: a cluster has one committed member list, and members that reach a quorum catch up at
+// once. Links fail in both directions. Restore commands do not overlap, and the last check of one and its commit are one
+// step. Revisions of the pod, guards, hooks and certificates are left to package model and to the lab.
+package recovery

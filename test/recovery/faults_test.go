@@ -1,0 +1,169 @@
+package recovery
+
+import (
+	"flag"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+)
+
+var printTraces = flag.Bool("traces", false, "print the steps that lead to each expected violation")
+
+// A seed changes a world so that a property no longer holds.
+type seed struct {
+	name     string
+	budget   budget
+	tight    bool
+	change   func(*world)
+	violates string
+}
+
+// find wants each seed to be found in a world that is part of a default one, where TestRecovery finds nothing.
+func find(t *testing.T, seeds []seed) {
+	for _, s := range seeds {
+		t.Run(s.name, func(t *testing.T) {
+			if !slices.ContainsFunc(defaultWorlds(), s.isPartOf) {
+				t.Errorf("no default world has the budget %v", s.budget)
+			}
+			w := of(3, s.name, s.budget, s.change)
+			w.tight = s.tight
+			x := explore(w)
+			if !strings.HasPrefix(x.violation, s.violates) {
+				t.Fatalf("got %q in %d states, want a violation of %q\n%s", x.violation, x.states, s.violates, x.trace)
+			}
+			t.Logf("found in %d states: %s", x.states, x.violation)
+			if *printTraces {
+				t.Log("\n" + x.trace)
+			}
+		})
+	}
+}
+
+func (s seed) isPartOf(w *world) bool {
+	for e := range events {
+		if s.budget[e] > w.budget[e] {
+			return false
+		}
+	}
+	return w.hosts == 3 && w.tight == s.tight
+}
+
+func fenceSees(change func(*start.Fence)) func(*world) {
+	return func(w *world) {
+		w.fence = func(f start.Fence) (later, silent string) {
+			change(&f)
+			return shipped().fence(f)
+		}
+	}
+}
+
+func restoreSees(change func(*restore.Situation)) func(*world) {
+	return func(w *world) {
+		w.restore = func(s restore.Situation) restore.Decision {
+			s.Others = slices.Clone(s.Others)
+			change(&s)
+			return restore.Decide(s)
+		}
+	}
+}
+
+// TestReleasedFaultsAreFound puts back what an earlier release did.
+func TestReleasedFaultsAreFound(t *testing.T) {
+	find(t, []seed{
+		{
+			name: "one old member that serves lifts the fence", budget: budget{restores: 1, powerCuts: 1, cuts: 1}, violates: "one cluster",
+			change: fenceSees(func(f *start.Fence) {
+				if slices.ContainsFunc(f.Others, func(o start.Other) bool { return o.Serves }) {
+					f.Others = nil
+				}
+			}),
+		},
+		{
+			name: "a host that was down only briefly asks nobody", budget: budget{restores: 1, powerCuts: 1}, violates: "one cluster",
+			change: fenceSees(func(f *start.Fence) {
+				if !f.Away {
+					f.Others = nil
+				}
+			}),
+		},
+		{
+			name: "setting data aside deletes all earlier archives", budget: budget{writes: 1, restores: 1, damages: 1}, violates: "last copy",
+			change: func(w *world) { w.superseded = func(a start.Archive, _ start.Situation) bool { return !a.Restore } },
+		},
+		{
+			name: "a tight disk deletes the new archive", budget: budget{writes: 1, restores: 1, damages: 1}, tight: true, violates: "last copy",
+			change: func(w *world) { w.deletesForRoom = true },
+		},
+	})
+}
+
+// TestBrokenDecisionsAreFound breaks each decision in a way that no release had.
+func TestBrokenDecisionsAreFound(t *testing.T) {
+	find(t, []seed{
+		{
+			name: "nobody waits for silent hosts", budget: budget{restores: 1, powerCuts: 2}, violates: "one cluster",
+			change: fenceSees(func(f *start.Fence) { f.Released = true }),
+		},
+		{
+			name: "a restore removes no member", budget: budget{restores: 1}, violates: "one cluster",
+			change: restoreSees(func(s *restore.Situation) { s.Others = nil }),
+		},
+		{
+			name: "quorum-restore.sh compares no revisions", budget: budget{writes: 1, restores: 1, powerCuts: 1, cuts: 1}, violates: "last copy",
+			change: restoreSees(func(s *restore.Situation) { s.Revision = 1 << 20 }),
+		},
+		{
+			name: "a disabled host stays disabled in the restored cluster", budget: budget{restores: 1, powerCuts: 1}, violates: "way back",
+			change: func(w *world) {
+				w.start = func(s start.Situation) start.Decision {
+					if s.Disabled {
+						s.List = nil
+					}
+					return start.Decide(s)
+				}
+			},
+		},
+		{
+			name: "a voter without data joins under its old ID", budget: budget{damages: 1}, violates: "last copy",
+			change: func(w *world) {
+				w.start = func(s start.Situation) start.Decision {
+					d := start.Decide(s)
+					if d.Code == facts.HostDataLost {
+						d.Step = start.Join
+					}
+					return d
+				}
+			},
+		},
+		{
+			name: "the operator removes no damaged member", budget: budget{damages: 1}, violates: "way back",
+			change: func(w *world) {
+				w.membership = func(s facts.Snapshot) membership.Decision {
+					for i := range s.Nodes {
+						s.Nodes[i].Etcd.LostData = 0
+					}
+					return membership.Decide(s)
+				}
+			},
+		},
+	})
+}
+
+// TestEachAssumptionIsNeeded shows the split brain that each assumption excludes. If a change of the code closes one, this
+// test fails, and the assumption can go.
+func TestEachAssumptionIsNeeded(t *testing.T) {
+	without := func(name string, a assumption, b budget) seed {
+		return seed{name: name, budget: b, change: func(w *world) { w.without = a }, violates: "one cluster"}
+	}
+	find(t, []seed{
+		without("lostMinority", lostMinority, budget{restores: 1, cuts: 1}),
+		without("restoredHostAnswers", restoredHostAnswers, budget{restores: 1, powerCuts: 2}),
+		without("listsAreCurrent", listsAreCurrent, budget{backups: 1, restores: 2, powerCuts: 1}),
+		without("earlierRestoreIsDisabled", earlierRestoreIsDisabled, budget{restores: 2, powerCuts: 1}),
+	})
+}

@@ -1,0 +1,134 @@
+package recovery
+
+import (
+	"math/bits"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+)
+
+var (
+	operatorAdds     = define(move{text: "the operator adds a learner for %s"})
+	operatorPromotes = define(move{text: "the operator promotes the learner on %s"})
+	operatorRemoves  = define(move{text: "the operator removes the member on %s"})
+	operatorInforms  = define(move{text: "the operator writes cluster.json on %s"})
+	operatorRestarts = define(move{text: "the revision that follows a restore restarts etcd on %s"})
+	machineReplaced  = define(move{text: "the Machine of %s is deleted, and the operator removes its member", destroys: true})
+)
+
+// operatorView is all that the operator sees. It runs beside the quorum, and every timeout has passed.
+type operatorView struct {
+	voters, learners, unstarted set
+	serving, reached            set
+	deleting                    set
+	codes                       [maxHosts]facts.HostCode
+}
+
+type operatorDecision struct {
+	action membership.Action
+	host   int
+}
+
+func (m *mover) operatorMoves(reports *[maxHosts]start.Decision) {
+	if m.serving == 0 || m.from.restoring != 0 && !m.races {
+		return
+	}
+	s, c := m.from, &m.from.clusters[m.from.newest]
+	view := operatorView{voters: c.voters, learners: c.learners, unstarted: c.unstarted, serving: m.serving}
+	for i := range m.hosts {
+		h := &s.hosts[i]
+		if !s.reaches(bits.TrailingZeros8(uint8(m.serving)), i) {
+			continue
+		}
+		view.reached |= only(i)
+		view.codes[i] = reports[i].Code
+		if m.lags && (h.file.id != s.newest || !(m.serving & c.voters).has(i)) {
+			m.add(operatorInforms, only(i), func(s *state) { s.inform(i) })
+		}
+		if h.running && h.data.cluster != s.newest && h.file.id == s.newest {
+			m.add(operatorRestarts, only(i), func(s *state) { s.hosts[i].stop() })
+		}
+	}
+	m.replaceMachines(view)
+	switch d := m.decision(view); d.action {
+	case membership.AddLearner:
+		m.add(operatorAdds, only(d.host), func(s *state) {
+			s.clusters[s.newest].learners |= only(d.host)
+			s.clusters[s.newest].unstarted |= only(d.host)
+		})
+	case membership.PromoteLearner:
+		m.add(operatorPromotes, only(d.host), func(s *state) {
+			s.clusters[s.newest].learners &^= only(d.host)
+			s.clusters[s.newest].voters |= only(d.host)
+		})
+	case membership.RemoveMember:
+		m.add(operatorRemoves, only(d.host), func(s *state) { s.remove(s.newest, d.host) })
+	}
+}
+
+// replaceMachines is the way out when two of five voters have lost their data. Rule R17.4 repairs neither while the other
+// is down, and the conditions advise deleting a Machine.
+func (m *mover) replaceMachines(view operatorView) {
+	withoutData := view.voters & m.where(m.from, func(i int, _ *host) bool { return reportsLostData(view.codes[i]) })
+	if withoutData.size() < 2 {
+		return
+	}
+	view.deleting = withoutData & -withoutData
+	if d := m.decision(view); d.action == membership.RemoveMember && view.deleting.has(d.host) {
+		m.add(machineReplaced, view.deleting, func(s *state) {
+			s.remove(s.newest, d.host)
+			s.hosts[d.host] = host{off: true}
+		})
+	}
+}
+
+func reportsLostData(code facts.HostCode) bool {
+	return code == facts.HostDataLost || code == facts.HostDataDamaged
+}
+
+func (m *mover) decision(view operatorView) operatorDecision {
+	d, known := m.decided[view]
+	if !known {
+		d = m.decide(view)
+		m.decided[view] = d
+	}
+	return d
+}
+
+func (w *world) decide(v operatorView) operatorDecision {
+	edits := []factstest.Edit{factstest.Voter(names[3:w.hosts]...), factstest.Desired(w.hosts)}
+	for i, name := range names[:w.hosts] {
+		isMember, code := (v.voters | v.learners).has(i), v.codes[i]
+		if !isMember {
+			edits = append(edits, factstest.MemberGone(name), factstest.GuardGone(name))
+		} else if !v.serving.has(i) {
+			edits = append(edits, factstest.Unhealthy(name, time.Hour))
+		}
+		edits = append(edits, func(f *factstest.World) {
+			node := f.Node(name)
+			node.Ready, node.Etcd.Cause = facts.Known(v.reached.has(i)), code
+			node.Etcd.Ready, node.Etcd.ContainerReady = facts.Known(v.serving.has(i)), facts.Known(v.serving.has(i))
+			f.Machine(name).Deleting = v.deleting.has(i)
+			if reportsLostData(code) {
+				node.Etcd.LostData, node.Etcd.DataDamaged = name.ID(), code == facts.HostDataDamaged
+			}
+			if isMember {
+				member := f.Member(name)
+				member.Learner = v.learners.has(i)
+				if v.unstarted.has(i) {
+					member.Name, member.Started, member.Health = "", false, facts.HealthUnknown
+				}
+			}
+		})
+	}
+	d := w.membership(factstest.New(edits...))
+	for i, name := range names {
+		if d.Action != membership.Wait && (d.Node == name.Node() || d.Member == name.ID()) {
+			return operatorDecision{d.Action, i}
+		}
+	}
+	return operatorDecision{action: membership.Wait}
+}

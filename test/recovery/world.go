@@ -1,0 +1,93 @@
+package recovery
+
+import (
+	"github.com/openshift/cluster-etcd-operator/pkg/decide"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+)
+
+// An event happens only as often as a world allows.
+type event uint8
+
+const (
+	writes event = iota
+	backups
+	// restores are those that the administrator chooses to do. One that is needed is always possible.
+	restores
+	// disables are those that no refused restore has asked for.
+	disables
+	crashes
+	// powerCuts hit one host, or all at once.
+	powerCuts
+	cuts
+	// damages make the data unreadable, empty the data directory, or replace the whole host.
+	damages
+	events
+)
+
+type budget [events]uint8
+
+// A world is bounded by its budget alone, never by depth.
+type world struct {
+	name   string
+	hosts  int
+	budget budget
+	// lags: the files that the sidecar and the operator keep on a host are written some time after a change.
+	lags bool
+	// races: the operator re-adds members while a restore is still removing them.
+	races bool
+	// tight: a disk with an archive has no room for a new member.
+	tight bool
+	// without is an assumption that this world does not make.
+	without assumption
+	code
+}
+
+// code is what the model asks. Only the tests of seeded faults change it.
+type code struct {
+	start      func(start.Situation) start.Decision
+	fence      func(start.Fence) (later, silent string)
+	superseded func(start.Archive, start.Situation) bool
+	restore    func(restore.Situation) restore.Decision
+	membership func(facts.Snapshot) membership.Decision
+	// deletesForRoom: a new archive is deleted on a tight disk.
+	deletesForRoom bool
+}
+
+func shipped() code {
+	return code{
+		start: start.Decide, superseded: start.Superseded, restore: restore.Decide,
+		fence: func(f start.Fence) (later, silent string) {
+			later, silent, _ = f.Holds()
+			return later, silent
+		},
+		membership: func(s facts.Snapshot) membership.Decision { return decide.About(s).Membership },
+	}
+}
+
+func (w *world) all() set { return only(w.hosts) - 1 }
+
+// initial is a healthy cluster with a backup from before any write.
+func (w *world) initial() state {
+	s := state{newest: 1, backup: backup{cluster: 1, revision: 1}, left: w.budget}
+	s.clusters[1] = cluster{voters: w.all(), firstRevision: 1}
+	for i := range w.hosts {
+		s.hosts[i] = host{
+			running: true, served: true, data: data{condition: start.Readable, cluster: 1},
+			record: record{1, 1}, file: clusterFile{id: 1, endpoints: w.all()},
+		}
+	}
+	return s
+}
+
+// atFullStrength: every host is a voter of the newest cluster, and serves.
+func (w *world) atFullStrength(s *state) bool {
+	return s.clusters[s.newest].voters == w.all() && w.serving(s, s.newest) == w.all()
+}
+
+// quorumLostForGood: too few voters have their data.
+func (w *world) quorumLostForGood(s *state) bool {
+	return !s.isQuorum(s.newest, w.where(s, func(_ int, h *host) bool { return h.isMember(s.newest) }))
+}
