@@ -29,7 +29,11 @@ func (r *restoring) check(ctx context.Context) error {
 			return fmt.Errorf("check the encryption keys (--force skips that): %w", err)
 		}
 	}
-	return r.refuseUnlessForced(decide.Check(f))
+	if err := r.refuseUnlessForced(decide.Check(f)); err != nil {
+		return err
+	}
+	r.printNewcomers()
+	return nil
 }
 
 func (r *restoring) refuseUnlessForced(why []reason.Finding) error {
