@@ -41,6 +41,8 @@ type Settings struct {
 	// number. First is the number of the first, 0 and 1 alike.
 	For          time.Duration
 	Walks, First int
+	// Disasters: the walks are those of NewDisaster.
+	Disasters bool
 	// Folder takes a folder for each walk; it exists.
 	Folder string
 	Play   Play
@@ -129,7 +131,7 @@ func seedOf(seed int64, n int) int64 {
 func walkName(n int) string { return fmt.Sprintf("walk-%03d", n) }
 
 func (c *campaign) walk(ctx context.Context, n int) error {
-	w := NewWalk(walkName(n), seedOf(c.Seed, n), All)
+	w := c.newWalk(walkName(n), seedOf(c.Seed, n), All)
 	folder := filepath.Join(c.Folder, w.Name)
 	verdict, err := c.play(ctx, w, folder)
 	if err != nil || ctx.Err() != nil {
@@ -275,7 +277,7 @@ func (c *campaign) shorten(ctx context.Context, w Walk, folder string, broken []
 // failsAgain plays the first moves of a walk until one of the claims is broken, and
 // returns the folder of that play.
 func (c *campaign) failsAgain(ctx context.Context, w Walk, moves int, broken []string, replays *int) (folder string, fails bool, err error) {
-	beginning := NewWalk(w.Name, w.Seed, moves)
+	beginning := c.newWalk(w.Name, w.Seed, moves)
 	for try := 1; try <= triesPerPrefix && *replays < mostReplays && ctx.Err() == nil; try++ {
 		*replays++
 		folder = filepath.Join(c.Folder, fmt.Sprintf("%s-first-%d-try-%d", w.Name, moves, try))
@@ -332,4 +334,11 @@ func (f Figures) String() string {
 		fmt.Fprintf(&text, "   %s, seed %d, first %d moves (%s):\n      %s\n", v.Walk, v.Seed, v.Moves, v.Folder, strings.Join(v.Broken, "\n      "))
 	}
 	return text.String()
+}
+
+func (s Settings) newWalk(name string, seed int64, moves int) Walk {
+	if s.Disasters {
+		return NewDisaster(name, seed, moves)
+	}
+	return NewWalk(name, seed, moves)
 }

@@ -9,15 +9,15 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/history"
 )
 
-// restores is in the name of a step that restores a backup.
-const restores = "etcd-member restore"
+// One of these is in the name of a step that begins a new cluster.
+const restores, quorumRestores = "etcd-member restore", "etcd-member quorum-restore"
 
 // sinceRestore returns what was recorded since the last restore, and whether there was one: with it another cluster begins, from
 // one member and with older data. Writes without an answer may still be done after it.
 func sinceRestore(r history.Recording) (history.Recording, bool) {
 	var from time.Duration
 	for _, s := range r.Steps {
-		if strings.Contains(s.Name, restores) && s.Failed == "" {
+		if (strings.Contains(s.Name, restores) || strings.Contains(s.Name, quorumRestores)) && s.Failed == "" {
 			from = s.To
 		}
 	}

@@ -550,6 +550,13 @@
   - function: pkg/operator/targetconfig.controller.restoredCluster
     begin: return "", nil
   breaks: wait until healthyVoters == 3 and revision > 100
+- scenario: power-cut-and-lost-hosts
+  rule: R17.3
+  about: no revision is made for a restored cluster
+  changes:
+  - function: pkg/operator/targetconfig.controller.restoredCluster
+    begin: return "", nil
+  breaks: wait until healthyVoters == 3 and revision > 100
 - scenario: restore-progress
   rule: R17.9
   about: the usual advice is given while a restored cluster grows back

@@ -17,10 +17,11 @@ import (
 )
 
 type campaignOptions struct {
-	run   runOptions
-	hours float64
-	walks int
-	first int
+	run       runOptions
+	hours     float64
+	walks     int
+	first     int
+	disasters bool
 }
 
 func newCampaign() *cobra.Command {
@@ -49,6 +50,7 @@ The exit status is 0 only if no claim was broken.`,
 	flags.Float64Var(&options.hours, "hours", 0.5, "how long new walks are begun, in hours")
 	flags.IntVar(&options.walks, "walks", 0, "how many walks at most (default: as many as fit into the time)")
 	flags.IntVar(&options.first, "first", 1, "number of the first walk: to play one again, give it and --walks 1")
+	flags.BoolVar(&options.disasters, "disasters", false, "play history, a backup, more history, and then a restore or a loss of quorum")
 	flags.Int64Var(&options.run.seed, "seed", 0, "number that decides all walks (default: a new one, which is printed)")
 	flags.StringVar(&options.run.operator, "operator-binary", "", "program to run as the operator (default: bin/cluster-etcd-operator of this checkout)")
 	flags.StringVar(&options.run.out, "out", "", "empty or new folder for walks and recordings (default: a new one below the temporary folder)")
@@ -78,7 +80,7 @@ func runCampaign(ctx context.Context, options campaignOptions) error {
 	fmt.Printf("seed %d; walks, recordings and verdicts are kept in %s\n", options.run.seed, options.run.out)
 	figures, err := campaign.Run(ctx, campaign.Settings{
 		Seed: options.run.seed, For: time.Duration(options.hours * float64(time.Hour)), Walks: options.walks, First: options.first,
-		Folder: options.run.out, Now: time.Now, Out: os.Stdout,
+		Disasters: options.disasters, Folder: options.run.out, Now: time.Now, Out: os.Stdout,
 		Play: func(ctx context.Context, file string, seed int64, folder string) (oracle.Verdict, error) {
 			parsed, name, err := read(file, seed)
 			if err != nil {

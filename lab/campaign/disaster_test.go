@@ -1,0 +1,34 @@
+package campaign
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestDisastersCoverEachRecoveryAndEachKindOfHistory(t *testing.T) {
+	missing := map[string]bool{"forceRedeploymentReason": true, "name: etcd-signer}": true, "rm -r": true, "create: {machine": true}
+	for _, r := range recoveries {
+		missing[r.about] = true
+	}
+	for seed := range int64(seeds / 8) {
+		w := NewDisaster("walk", seed, All)
+		parsed(t, w)
+		for text := range missing {
+			if strings.Contains(w.Text, text) {
+				delete(missing, text)
+			}
+		}
+		// The backup must still be there, and the restored cluster must know all Machines.
+		_, since, _ := strings.Cut(w.Text, "etcd-member backup")
+		if strings.Contains(since, "etcd-member restore") && strings.Contains(since, "create: {machine") {
+			t.Errorf("a Machine is replaced between backup and restore:\n%s", w.Text)
+		}
+		_, ending, _ := strings.Cut(parsed(t, w).About, ";")
+		if short := NewDisaster("walk", seed, 0); short.Moves != 0 || !strings.HasSuffix(parsed(t, short).About, ending) {
+			t.Errorf("without history, seed %d ends in another recovery", seed)
+		}
+	}
+	if len(missing) > 0 {
+		t.Errorf("no walk has %v", missing)
+	}
+}
