@@ -79,6 +79,21 @@ func (r *restoring) recorded(ctx context.Context, address string) int64 {
 	return record.MaxRevision
 }
 
+// recordedByFormer returns the highest revision that the hosts from before an earlier restore have on record. The next
+// start of etcd asks them too, and would wait for ever if one had a higher revision than the restored data.
+func (r *restoring) recordedByFormer(ctx context.Context) int64 {
+	current := hostsOf(r.cluster.Endpoints)
+	revisions := make([]int64, len(r.cluster.Former)+1)
+	var asked sync.WaitGroup
+	for i, address := range hostsOf(r.cluster.Former) {
+		if !slices.Contains(current, address) {
+			asked.Go(func() { revisions[i] = r.recorded(ctx, address) })
+		}
+	}
+	asked.Wait()
+	return slices.Max(revisions)
+}
+
 // nameOf finds the name of a member in the backup. A later one has only its address.
 func (r *restoring) nameOf(address string) string {
 	for _, m := range r.contents.Members {
@@ -157,6 +172,12 @@ func (r *restoring) runs(ctx context.Context, address string) (etcd facts.Fact, 
 	own, err := clusterOf(r.data, r.HostFolder)
 	if err == nil {
 		err = serve.Ask(ctx, address, "/disabled", config, &disabled)
+	}
+	if err == nil && disabled.Cluster != "" && disabled.Cluster != own {
+		// The host took part in another restore than this one. Only it knows whether the file is about its present data.
+		if status, err := serve.AskStatus(ctx, address, config); err == nil && status.Code == facts.HostDisabled {
+			own = disabled.Cluster
+		}
 	}
 	asked.Wait()
 	// OpenShift's restore procedure up to 4.17 moves the manifest away on the other hosts. A firewall that refuses

@@ -93,6 +93,7 @@ func (r *restoring) ask(ctx context.Context) error {
 		return refusal(d.Why)
 	}
 	r.newest, r.silent = decide.Newest(s)
+	r.newest = max(r.newest, r.recordedByFormer(ctx))
 	if s.Revision == 0 {
 		r.silent = append(r.silent, r.Node)
 	}

@@ -76,6 +76,9 @@ var errUnreadable = errors.New("etcd cannot read the data")
 // save turns a member directory into a backup, in a directory that only root can enter. etcd takes a copy for a cluster
 // of one: the data itself keeps the id of the old cluster, in which the others could go on.
 func (r *restoring) save(ctx context.Context, member string) error {
+	if start.Outvoted(member) && !r.Force {
+		return fmt.Errorf("%s differs from the data of a majority of the voters: use another host or a backup, or add --force", member)
+	}
 	size, err := start.SizeOf(member)
 	if err != nil {
 		return err

@@ -57,6 +57,9 @@ func ReadArchive(directory string) Archive {
 	return a
 }
 
+// Outvoted reports whether the data in a member directory was found to differ from that of a majority of the voters.
+func Outvoted(member string) bool { return files.Exists(filepath.Join(member, differsFile)) }
+
 // Archives returns the old data in a data directory, the oldest first.
 func Archives(directory string) (all []Archive) {
 	entries, _ := os.ReadDir(directory)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -28,6 +29,18 @@ type Cluster struct {
 	Endpoints []string `json:"endpoints"`
 	// Former are those from before a restore on this host. Another restored cluster may live there.
 	Former []string `json:"former,omitempty"`
+}
+
+// ToAsk returns the endpoints that a start asks. Until a restored cluster has three members, the hosts from before
+// could have been restored again without it.
+func (c Cluster) ToAsk() []string {
+	all := slices.Clone(c.Endpoints)
+	for _, endpoint := range c.Former {
+		if len(c.Endpoints) > 0 && len(c.Endpoints) < 3 && !slices.Contains(all, endpoint) {
+			all = append(all, endpoint)
+		}
+	}
+	return all
 }
 
 // Revision says how far the data on a host are. Scripts of the operator that OpenShift ships today read it too, and have given the

@@ -180,3 +180,12 @@ func TestTheFence(t *testing.T) {
 		}
 	}
 }
+
+func TestARestoredHostAsksTheHostsFromBeforeUntilItKnowsThreeMembers(t *testing.T) {
+	for members, want := range map[string]string{"": "", "a": "a b c", "a b": "a b c", "a b d": "a b d"} {
+		c := Cluster{Endpoints: strings.Fields(members), Former: []string{"a", "b", "c"}}
+		if got := strings.Join(c.ToAsk(), " "); got != want {
+			t.Errorf("with members %q it asks %q, want %q", members, got, want)
+		}
+	}
+}

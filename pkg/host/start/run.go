@@ -164,9 +164,7 @@ func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard ma
 		return s, last, nil, fmt.Errorf("the address of this host is %q, and must be an IP address: the kubelet provides it once the Node has an InternalIP", last.Address)
 	}
 	s.PeerURL = URL(last.Address, PeerPort)
-	if len(cluster.Endpoints) == 1 {
-		cluster.Endpoints = append(cluster.Endpoints, cluster.Former...)
-	}
+	cluster.Endpoints = cluster.ToAsk()
 	list, unheard := client.MemberList(ctx, cluster.Endpoints)
 	switch {
 	case unheard == nil:

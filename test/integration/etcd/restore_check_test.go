@@ -19,6 +19,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 	memberstart "github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
@@ -205,6 +206,31 @@ func TestUndoingTwiceUndoesTheUndo(t *testing.T) {
 	c.restores(t, h, c.restoreOn(t, h, folder), 10)
 	c.restores(t, h, undo, 20)
 	c.restores(t, h, undo, 10)
+
+	archives := memberstart.Archives(h.data())
+	if err := os.WriteFile(filepath.Join(archives[len(archives)-1].Member, "differs"), nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	refuses(t, undo, "differs from the data of a majority")
+}
+
+// R17.2: otherwise the restored host would wait for the other one's later data.
+func TestRevisionsRiseAboveThoseOfAHostFromBeforeAnEarlierRestore(t *testing.T) {
+	t.Parallel()
+	const served = 5_000_000_000
+	c := startAsPods(t, 1)
+	h, former := c.hosts[0], c.addHost(t)
+	record := memberstart.Revision{ClusterID: 1, MaxRevision: served}
+	if err := errors.Join(os.MkdirAll(former.data(), 0o700), files.WriteJSON(t.Context(), filepath.Join(former.data(), memberstart.RevisionFile), record)); err != nil {
+		t.Fatal(err)
+	}
+	c.serveState(t, former)
+	c.put(t, h, 0, 10)
+	h.learns(t, memberstart.Cluster{Endpoints: []string{h.url(clientPort)}, Former: []string{former.url(clientPort)}})
+	c.restores(t, h, c.restoreOn(t, h, c.backUp(t, h)), 10)
+	if _, revision := c.countAt(t, h); revision <= served {
+		t.Errorf("revision %d comes after %d", revision, served)
+	}
 }
 
 // R17.1: OpenShift's procedure up to 4.17 moves the manifest away, so the host can report nothing.
