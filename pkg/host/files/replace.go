@@ -123,9 +123,13 @@ func folderHolds(path string, files map[string][]byte) bool {
 	return err == nil && len(there) == len(files)
 }
 
-// write leaves a file on the disk.
+// write leaves a new file on the disk. It never writes through a link that is at path: a container that may write the
+// directory could have root overwrite any file of the host that way.
 func write(path string, content []byte, mode fs.FileMode) error {
-	file, err := os.OpenFile(path, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, mode)
+	if err := unix.Unlink(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return &os.PathError{Op: "remove", Path: path, Err: err}
+	}
+	file, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_WRONLY, mode)
 	if err != nil {
 		return err
 	}
