@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"time"
 
@@ -14,15 +15,45 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/record"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/space"
 )
 
-// backups is where a host keeps those that it makes by itself.
-const backups = "/var/lib/etcd-auto-backup"
+const (
+	// backups is where a host keeps those that it makes by itself, and backupStatus where it reports on them.
+	backups      = "/var/lib/etcd-auto-backup"
+	backupStatus = "/var/lib/etcd-backup-status"
+
+	// sharedDiskVariable is for the lab and tests, whose hosts share a disk that may be full of other things.
+	sharedDiskVariable = "SHARED_DISK_GIB"
+)
+
+// statusFolder returns where the status of the hourly backups is. Older pod manifests mount only the backups.
+func statusFolder() string {
+	if files.Exists(backupStatus) {
+		return backupStatus
+	}
+	return backups
+}
+
+// sharedDiskBytes reads sharedDiskVariable; 0 if it is not set.
+func sharedDiskBytes() (int64, error) {
+	text := os.Getenv(sharedDiskVariable)
+	if text == "" {
+		return 0, nil
+	}
+	gib, err := strconv.ParseUint(text, 10, 32)
+	if err != nil {
+		return 0, fmt.Errorf("%s is %q: set it to a number of GiB, or unset it", sharedDiskVariable, text)
+	}
+	return int64(gib) << 30, nil
+}
 
 func backupCommand() *cobra.Command {
-	c := backup.Config{Now: time.Now, Log: os.Stderr}
+	// In the backup pod, /var/tmp is an emptyDir volume.
+	c := backup.Config{KubeletDisk: "/var/tmp", Now: time.Now, Log: os.Stderr}
 	var hourly bool
 	var host, result, keys string
 	var keep int
@@ -44,6 +75,9 @@ The data of a member that is cut off may be old: then the names of the files say
 			if err := findCertificate(&c.TLS); err != nil {
 				return err
 			}
+			if c.DiskBytes, err = sharedDiskBytes(); err != nil {
+				return err
+			}
 			folder := arguments[0]
 			if hourly {
 				go space.Run(command.Context(), space.Config{
@@ -52,6 +86,12 @@ The data of a member that is cut off may be old: then the names of the files say
 				})
 				c.Restore = func(ctx context.Context, b backup.Backup, to string) error {
 					return restore.Try(ctx, restore.Config{HostFolder: host, TLS: c.TLS}, b, to)
+				}
+				if filepath.Clean(folder) == backups {
+					c.StatusFolder = statusFolder()
+					if err := record.Programs(command.Context(), host); err != nil {
+						fmt.Fprintln(c.Log, err)
+					}
 				}
 				backup.Keep(command.Context(), c, folder)
 				return nil

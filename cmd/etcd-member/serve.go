@@ -29,7 +29,7 @@ func healthCommand() *cobra.Command {
 		Address: ":9980", Paths: map[string]string{"/readyz": localHTTP + serve.Ready, "/healthz": localHTTP + serve.Ready},
 		// The probe of a guard pod gives up after 5 s.
 		Patience: 4 * time.Second,
-		Files:    map[string]string{"/backup": filepath.Join(backups, backup.StatusFile)},
+		Files:    map[string]string{"/backup": filepath.Join(statusFolder(), backup.StatusFile)},
 	}
 	r := record.Config{Endpoint: local, DataDirectory: dataDirectory, Log: os.Stderr}
 	command := serveCommand(&c, &cobra.Command{
@@ -61,7 +61,7 @@ func healthCommand() *cobra.Command {
 func metricsCommand() *cobra.Command {
 	c := serve.Config{
 		Address: ":9979", Paths: map[string]string{"/metrics": localHTTP + "/metrics"}, Patience: 30 * time.Second, OnlyKnown: true,
-		Add: func() string { return backup.Metrics(backups) },
+		Add: func() string { return backup.Metrics(statusFolder()) },
 	}
 	return serveCommand(&c, &cobra.Command{
 		Use:   "metrics",

@@ -164,6 +164,10 @@ func (p *Plane) etcdPrograms() string { return cmp.Or(p.options.Etcd, p.options.
 
 func (p *Plane) images() string { return filepath.Join(p.temporary(), "images") }
 
+// sharedDisk has backups count a host's disk as 10 GiB. They leave a fifth of it free, and
+// the machine's disk may be fuller than that with other things.
+const sharedDisk = "SHARED_DISK_GIB=10"
+
 // makeImages makes those that containers can have.
 func (p *Plane) makeImages() error {
 	self, err := os.Executable()
@@ -175,7 +179,7 @@ func (p *Plane) makeImages() error {
 		operator[operatorProgram] = p.options.Operator
 	}
 	return errors.Join(
-		container.MakeImage(p.images(), "operator", operator),
+		container.MakeImage(p.images(), "operator", operator, sharedDisk),
 		container.MakeImage(p.images(), today.Program, map[string]string{today.Program: self, sidecar.Operator: filepath.Join(p.options.Programs, "labhost")}),
 		p.makeEtcdImage("etcd", p.etcdPrograms()),
 		p.makeEtcdImage("next-etcd", cmp.Or(p.options.NextEtcd, p.etcdPrograms())),
@@ -188,7 +192,7 @@ func (p *Plane) makeEtcdImage(image, folder string) error {
 	for _, name := range parts.EtcdPrograms {
 		programs[name] = filepath.Join(folder, name)
 	}
-	var environment []string
+	environment := []string{sharedDisk}
 	if !p.options.Fsync {
 		// Writing to the disk is left to the kernel: faster, and safe against all that
 		// the lab does to hosts, since their disk is the machine's.

@@ -52,8 +52,8 @@ func TestWhenAHostMakesABackup(t *testing.T) {
 		"it is not known whether the member is cut off":            {member: Member{Runs: facts.True, Corrupt: facts.False}, want: reason.BackupOfLateMember},
 		"the member is corrupt":                                    {member: Member{Runs: facts.True, Current: facts.True, Corrupt: facts.True}, want: reason.BackupOfCorruptMember},
 		"the alarms are not known":                                 {member: Member{Runs: facts.True, Current: facts.True}, want: reason.BackupOfCorruptMember},
-		"less than two sizes of the database would stay free":      {free: 3*gib - 1, want: reason.BackupWaitsForRoom},
-		"two sizes of the database would stay free":                {free: 3 * gib, want: reason.BackupDue},
+		"less than a fifth of the disk would stay free":            {free: 21*gib - 1, want: reason.BackupWaitsForRoom},
+		"a fifth of the disk would stay free":                      {free: 21 * gib, want: reason.BackupDue},
 	} {
 		s := Situation{Now: noon.Add(test.now), Backups: test.backups, Member: test.member, Place: test.place, Members: 3, Defragmenting: test.away, Database: gib, Disk: Disk{Bytes: 100 * gib, Free: test.free}}
 		if test.member == (Member{}) {
@@ -69,7 +69,7 @@ func TestWhenAHostMakesABackup(t *testing.T) {
 		if why.Reason != test.want {
 			t.Errorf("%s: got %s, want %s", name, why.Reason, test.want)
 		}
-		if why.Reason == reason.BackupWaitsForRoom && (why.Have != 3071 || why.Need != 3073) {
+		if why.Reason == reason.BackupWaitsForRoom && (why.Have != 21503 || why.Need != 21505) {
 			t.Errorf("%s: got %+v", name, why)
 		}
 		reasontest.Complete(t, why)
@@ -88,7 +88,7 @@ func TestTheNewestBackupNeverGoesAndNoneGoesWithoutNeed(t *testing.T) {
 		for set := range 1 << len(ages) {
 			for _, size := range []int64{1, gib} {
 				for _, bytes := range []int64{gib, 25 * gib, 1000 * gib} {
-					for _, free := range []int64{0, 3 * gib, 4 * gib, 500 * gib} {
+					for _, free := range []int64{0, 3 * gib, 4 * gib, 201 * gib, 500 * gib} {
 						// One may have been restored in a trial.
 						for proved := -1; proved < len(ages); proved++ {
 							worlds++
@@ -130,7 +130,7 @@ func judge(t *testing.T, now time.Time, backups []Backup, disk Disk) {
 				used += b.Bytes
 			}
 		}
-		return used <= disk.Bytes/10 && disk.Free+freed >= 4*gib
+		return used <= disk.Bytes/10 && disk.Free+freed >= max(disk.Bytes/5, 2*gib)+2*gib
 	}
 	if !fits(gone) && len(gone) < len(backups)-1 {
 		t.Fatalf("%s: more could go, and has to", world)
@@ -347,9 +347,10 @@ func TestBackupsReachFarBackWithLittleRoom(t *testing.T) {
 		reach time.Duration
 		wider int
 	}{
-		4:    {4 * time.Hour, 5},
-		10:   {5 * 24 * time.Hour, 3},
-		1000: {11 * 24 * time.Hour, 2},
+		4:      {4 * time.Hour, 5},
+		Enough: {24 * time.Hour, 5},
+		10:     {5 * 24 * time.Hour, 3},
+		1000:   {11 * 24 * time.Hour, 2},
 	} {
 		var backups []Backup
 		reach, wider := 1000*time.Hour, 0

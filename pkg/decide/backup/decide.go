@@ -14,7 +14,7 @@ const (
 	Every = time.Hour
 	// Share is the part of the disk that backups may take: a tenth.
 	Share = 10
-	// Free is how many times the size of the database always stays free.
+	// Free is how many times the size of the database always stays free, if that is more than Headroom.
 	Free = 2
 	// Most is how many backups are kept, and Oldest for how long.
 	Most   = 24
@@ -67,7 +67,7 @@ func Decide(s Situation) reason.Finding {
 	if doubt := Doubt(s.Member); doubt.Reason != "" {
 		return doubt
 	}
-	if need := (1 + Free) * s.Database; s.Disk.Free < need {
+	if need := s.Needs(1); s.Disk.Free < need {
 		return reason.Finding{Reason: reason.BackupWaitsForRoom, Have: mebibytes(s.Disk.Free), Need: mebibytes(need) + 1}
 	}
 	// A defragmentation that hangs must not cost the backup (rules R18.1, R16.1).
@@ -80,7 +80,7 @@ func Decide(s Situation) reason.Finding {
 // RoomForSchedule returns why a schedule makes no backup on a disk; the zero Finding if it does. On one of the host it leaves what the
 // next hourly backup needs. A volume may get full: that harms nobody else (rule R16.5).
 func RoomForSchedule(s Situation, ofHost bool) reason.Finding {
-	if need := (2 + Free) * s.Database; ofHost && s.Disk.Free < need {
+	if need := s.Needs(2); ofHost && s.Disk.Free < need {
 		return reason.Finding{Reason: reason.BackupWaitsForRoom, Have: mebibytes(s.Disk.Free), Need: mebibytes(need) + 1}
 	}
 	return reason.Finding{}
@@ -92,10 +92,7 @@ func BytesForSchedule(s Situation, ofHost bool, bytes int64) int64 {
 	if !ofHost {
 		return bytes
 	}
-	room := s.Disk.Free - (3+Free)*s.Database
-	for _, b := range s.Backups {
-		room += b.Bytes
-	}
+	room := s.Disk.Free + bytesOf(s.Backups) - s.Needs(3)
 	return max(min(room, cmp.Or(bytes, room)), 1)
 }
 

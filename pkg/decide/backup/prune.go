@@ -14,10 +14,7 @@ import (
 //
 // The older the backups, the wider apart they are. With room for ten they reach back five days, with room for all eleven.
 func Prune(now time.Time, backups []Backup, made string, disk Disk, database int64) (gone []string, tight reason.Finding) {
-	var used int64
-	for _, b := range backups {
-		used += b.Bytes
-	}
+	used := bytesOf(backups)
 	kept := slices.Clone(backups)
 	slices.SortFunc(kept, func(a, b Backup) int { return b.Time.Compare(a.Time) })
 	drop := func(i int) {
@@ -25,8 +22,9 @@ func Prune(now time.Time, backups []Backup, made string, disk Disk, database int
 		used, disk.Free = used-kept[i].Bytes, disk.Free+kept[i].Bytes
 		kept = slices.Delete(kept, i, i+1)
 	}
-	// One size more than what always stays free, so that the next one finds room if others have written meanwhile.
-	for len(kept) > 1 && (used > disk.Bytes/Share || disk.Free < (2+Free)*database || len(kept) > Most) {
+	// One size more than the next backup needs, so that it finds room if others have written meanwhile.
+	need := Situation{Disk: disk, Database: database}.Needs(2)
+	for len(kept) > 1 && (used > disk.Bytes/Share || disk.Free < need || len(kept) > Most) {
 		drop(leastMissed(kept, made))
 	}
 	// While the clock is wrong, all backups seem too old or from the future. So delete only one for each new one.
@@ -45,10 +43,7 @@ func Prune(now time.Time, backups []Backup, made string, disk Disk, database int
 // Retain returns the names of a schedule's backups to delete after a new one was made. It picks the oldest until both limits, most
 // and bytes, are kept. Zero is no limit. The new one always stays (invariant I14).
 func Retain(backups []Backup, made string, most int, bytes int64) (gone []string) {
-	var used int64
-	for _, b := range backups {
-		used += b.Bytes
-	}
+	used := bytesOf(backups)
 	kept := slices.Clone(backups)
 	slices.SortFunc(kept, func(a, b Backup) int { return a.Time.Compare(b.Time) })
 	left := len(kept)

@@ -59,7 +59,7 @@ func Try(t Trial) (string, reason.Finding) {
 	if !t.AllHealthy.Holds() {
 		return "", reason.Finding{Reason: reason.TrialWaitsForMembers}
 	}
-	if need := (1+Free)*t.Database + besides; t.Disk.Free < need {
+	if need := t.Needs(1) + besides; t.Disk.Free < need {
 		return "", reason.Finding{Reason: reason.TrialWaitsForRoom, Have: mebibytes(t.Disk.Free), Need: mebibytes(need) + 1}
 	}
 	if need := Memory * (t.Database + besides); t.Memory < need {

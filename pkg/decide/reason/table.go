@@ -307,6 +307,7 @@ const (
 	BackupLate            Reason = "BackupLate"
 	BackupWaitsForRoom    Reason = "BackupWaitsForRoom"
 	BackupExceedsShare    Reason = "BackupExceedsShare"
+	BackupHistoryShort    Reason = "BackupHistoryShort"
 	BackupOfStoppedMember Reason = "BackupOfStoppedMember"
 	BackupOfLateMember    Reason = "BackupOfLateMember"
 	BackupOfCorruptMember Reason = "BackupOfCorruptMember"
@@ -931,10 +932,13 @@ var Entries = []Entry{
 		Unblock: "see the log of container etcd-backup of pod etcd-{subject} in openshift-etcd", DegradedAfter: time.Hour},
 	{Reason: BackupWaitsForRoom, Rule: R16_2, Group: "Backups",
 		Message: "the disk with the backups has {have} MiB free, and it takes {need} to make one",
-		Unblock: "free space on the disk with /var/lib/etcd-auto-backup; backups that were copied to another place may go", DegradedAfter: 3 * time.Hour},
+		Unblock: "free space on the disk with /var/lib/etcd-auto-backup, of which backups leave a fifth free; backups that were copied to another place may go", DegradedAfter: 3 * time.Hour},
 	{Reason: BackupExceedsShare, Rule: R16_2, Group: "Backups",
 		Message: "backup {subject} alone takes {have} MiB, and all backups may take {need}; no older one is kept",
 		Unblock: "mount a larger disk at /var/lib/etcd-auto-backup"},
+	{Reason: BackupHistoryShort, Rule: R16_2, Group: "Backups",
+		Message: "the disk has room for {have} of the {need} hourly backups that it takes to undo a mistake a day later",
+		Unblock: "free space on the disk with /var/lib/etcd-auto-backup, mount a larger disk there, or schedule backups to a PersistentVolumeClaim"},
 	{Reason: BackupOfStoppedMember, Rule: R16_3, Group: "Backups",
 		Message: "etcd does not answer on this host, so the last changes may be missing",
 		Unblock: "start etcd, or see in its log why it does not start", DegradedAfter: 3 * time.Hour},

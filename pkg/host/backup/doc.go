@@ -7,6 +7,8 @@
 //	resources.go  what static pods need
 //	take.go       makes one backup
 //	encrypt.go    encrypts it
-//	keep.go       makes one an hour, and reports the newest
+//	keep.go       makes one an hour
+//	room.go       leaves room on the disk
+//	status.go     reports the newest
 //	try.go        restores one a day in a trial
 package backup

@@ -28,7 +28,11 @@ func (t *taking) hide() error {
 		return err
 	}
 	// It may be the disk that etcd writes to.
-	if need := (1 + decide.Free) * t.from.database; s.Disk.Free < need {
+	need := (1 + decide.Free) * t.from.database
+	if t.manifest.Scheduled {
+		need = s.Needs(1)
+	}
+	if s.Disk.Free < need {
 		return fmt.Errorf("%s has %d MiB free, and it takes %d to encrypt a backup", scratch, s.Disk.Free>>20, need>>20+1)
 	}
 	for _, path := range []*string{&t.resources, &t.snapshot} {

@@ -38,6 +38,12 @@ type Config struct {
 	DataDirectory string
 	// Kubernetes is /etc/kubernetes of the host.
 	Kubernetes string
+	// KubeletDisk is any path on the disk whose free space the kubelet watches.
+	KubeletDisk string
+	// DiskBytes makes a larger disk count as one of this size, for a host that shares it with others; 0 for its real size.
+	DiskBytes int64
+	// StatusFolder gets StatusFile, so that its readers need no access to backups. If empty, it is the folder with them.
+	StatusFolder string
 	// EncryptFor are the public keys of those who may read what Take and TakeForSchedule make; none for no encryption.
 	EncryptFor []age.Recipient
 	// Restore restores a backup into a folder that does not exist yet, and has etcd serve it there to nobody else. An error says what is
@@ -57,10 +63,17 @@ func Take(ctx context.Context, c Config, folder string) (Backup, error) {
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS})
 	defer client.Close()
 	from, err := c.findSource(ctx, client)
+	if err == nil {
+		err = c.checkRequested(from, folder)
+	}
 	if err != nil {
 		return Backup{}, err
 	}
-	return c.take(ctx, from, folder, false)
+	made, err := c.take(ctx, from, folder, false)
+	if err == nil {
+		c.warnIfTight(from, folder)
+	}
+	return made, err
 }
 
 // take leaves nothing behind of a backup that fails.

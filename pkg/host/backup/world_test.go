@@ -157,7 +157,7 @@ func newHost(t *testing.T) *host {
 	} {
 		write(t, filepath.Join(kubernetes, path), content)
 	}
-	h.Config = Config{Kubernetes: kubernetes, Now: func() time.Time { return h.now }, Log: &h.log}
+	h.Config = Config{Kubernetes: kubernetes, DiskBytes: 1 << 30, Now: func() time.Time { return h.now }, Log: &h.log}
 	h.from = source{
 		Member: decide.Member{Runs: facts.True, Current: facts.True, Corrupt: facts.False},
 		header: etcdclient.Header{ClusterID: 0xc, Member: 31}, database: testPage, voters: 1,

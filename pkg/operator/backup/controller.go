@@ -26,9 +26,10 @@ const (
 	Name = "BackupController"
 
 	// Types of conditions. The first is that of the whole operator as well.
-	degraded = "EtcdBackupsDegraded"
-	current  = "EtcdBackupsCurrent"
-	fillsUp  = "EtcdDatabaseFillsUp"
+	degraded     = "EtcdBackupsDegraded"
+	current      = "EtcdBackupsCurrent"
+	fillsUp      = "EtcdDatabaseFillsUp"
+	historyShort = "EtcdBackupHistoryShort"
 
 	// pace is the least time between two questions to a host, which checks its backups once a minute.
 	pace = time.Minute
@@ -59,6 +60,8 @@ type controller struct {
 	current operatorv1.OperatorCondition
 	// space is what the host with the newest backup says of the database, if that fills up.
 	space []pass.Line
+	// history has a line for each node with room for too few backups.
+	history []pass.Line
 }
 
 // New returns the controller.
@@ -66,7 +69,9 @@ func New(o *pass.Operator, ask Ask) pass.Controller {
 	c := &controller{Operator: o, ask: ask, reported: map[facts.NodeName]backup.Status{}}
 	c.current = operatorv1.OperatorCondition{Type: current, Status: operatorv1.ConditionUnknown, Reason: "NotRead"}
 	return pass.Controller{Name: Name, Act: c.act, Conditions: func(_ *pass.Pass, due, _ []pass.Line) []operatorv1.OperatorCondition {
-		return []operatorv1.OperatorCondition{pass.Condition(degraded, due), c.current, pass.Condition(fillsUp, c.space)}
+		return []operatorv1.OperatorCondition{
+			pass.Condition(degraded, due), c.current, pass.Condition(fillsUp, c.space), pass.Condition(historyShort, c.history),
+		}
 	}}
 }
 
@@ -88,6 +93,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	}
 	var lines []string
 	var last time.Time
+	c.history = nil
 	for _, node := range nodes {
 		status, known := c.reported[node]
 		if !known {
@@ -105,6 +111,9 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 			}
 		}
 		lines = append(lines, fmt.Sprintf("%s: last good backup %s, last one restored in a trial %s", node, made, proved))
+		if short := shortHistory(&status); short.Reason != "" {
+			c.history = append(c.history, lineOf(string(node), short))
+		}
 		r.Findings = append(r.Findings, findings(string(node), &status)...)
 		if late := decide.Late(c.Clock.Now(), string(node), newest); late.Reason != "" {
 			r.Findings = append(r.Findings, pass.Say(late)...)
@@ -136,6 +145,9 @@ func (c *controller) askAll(ctx context.Context, hosts map[facts.NodeName]string
 			}
 			mu.Lock()
 			defer mu.Unlock()
+			before := c.reported[node]
+			status.Outcome = steady(before.Outcome, status.Outcome)
+			status.Trial.Outcome = steady(before.Trial.Outcome, status.Trial.Outcome)
 			c.reported[node] = status
 		})
 	}
@@ -147,11 +159,35 @@ func findings(node string, status *backup.Status) (lines []pass.Line) {
 	for _, reported := range []backup.Outcome{status.Outcome, status.Trial.Outcome} {
 		// Skip Reasons that never turn Degraded: they pass by themselves, or are reported elsewhere.
 		if entry, _ := reason.Lookup(reported.Reason); entry.DegradedAfter > 0 {
-			lines = append(lines, pass.Line{
-				Reason: string(reported.Reason), Text: fmt.Sprintf("node %s: %s (to unblock: %s)", node, reported.Message, reported.Remedy),
-				About: reason.Finding{Reason: reported.Reason, Subject: node},
-			})
+			lines = append(lines, lineOf(node, reported))
 		}
 	}
 	return lines
+}
+
+func lineOf(node string, reported backup.Outcome) pass.Line {
+	return pass.Line{
+		Reason: string(reported.Reason), Text: fmt.Sprintf("node %s: %s (to unblock: %s)", node, reported.Message, reported.Remedy),
+		About: reason.Finding{Reason: reported.Reason, Subject: node},
+	}
+}
+
+// shortHistory returns why a host keeps too few backups. Older hosts report only the worst case, and in another field.
+func shortHistory(status *backup.Status) backup.Outcome {
+	if status.Reason == reason.BackupExceedsShare {
+		return status.Outcome
+	}
+	return status.History
+}
+
+// steady keeps the first message of a wait for disk space or memory. Its numbers change with every report, and that is
+// not worth a write to an etcd that may be in trouble.
+func steady(before, now backup.Outcome) backup.Outcome {
+	switch now.Reason {
+	case reason.BackupWaitsForRoom, reason.TrialWaitsForRoom, reason.TrialWaitsForMemory:
+		if before.Reason == now.Reason {
+			return before
+		}
+	}
+	return now
 }

@@ -3,6 +3,7 @@ package backup
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -117,12 +118,13 @@ func TestFreeSpaceThatDriftsWritesNoCondition(t *testing.T) {
 	h := newHarness(t)
 	h.after(0, a, b, c)
 	waits := func(after time.Duration, why reason.Reason, free int) {
-		f := reason.Finding{Reason: why, Have: free, Need: 900}
-		h.reported[b.Address().String()].Outcome = backup.Outcome{Reason: why, Message: f.Message(), Remedy: f.Unblock()}
+		// A host of another release may use other words.
+		h.reported[b.Address().String()].Outcome = backup.Outcome{Reason: why, Message: fmt.Sprintf("only %d MiB free", free)}
+		h.reported[c.Address().String()].Trial.Outcome = backup.Outcome{Reason: reason.TrialWaitsForMemory, Message: fmt.Sprint(free)}
 		h.after(after)
 	}
 	waits(pace, reason.BackupWaitsForRoom, 500)
-	waits(3*time.Hour, reason.BackupWaitsForRoom, 500)
+	waits(72*time.Hour, reason.BackupWaitsForRoom, 500)
 	before := h.etcd.Writes()
 	waits(pace, reason.BackupWaitsForRoom, 499)
 	h.want(degraded, operatorv1.ConditionTrue, reason.BackupWaitsForRoom, "500 MiB free")
@@ -130,9 +132,24 @@ func TestFreeSpaceThatDriftsWritesNoCondition(t *testing.T) {
 		t.Error("conditions were written although the finding is the same")
 	}
 	waits(pace, reason.BackupFailed, 0)
-	if got := h.etcd.Condition(degraded); strings.Contains(got.Message, "MiB free") {
+	if got := h.etcd.Condition(degraded); strings.Contains(got.Message, "500 MiB free") {
 		t.Errorf("the condition names a finding that has ended: %+v", got)
 	}
+}
+
+func TestAConditionNamesTheNodesWithTooLittleHistory(t *testing.T) {
+	h := newHarness(t)
+	h.after(0, a, b, c)
+	h.want(historyShort, operatorv1.ConditionFalse, "")
+	h.reported[a.Address().String()].History = backup.Outcome{Reason: reason.BackupHistoryShort, Message: "room for 1", Remedy: "grow"}
+	// An older host has no field for it.
+	h.reported[b.Address().String()].Outcome = backup.Outcome{Reason: reason.BackupExceedsShare, Message: "too large"}
+	h.after(pace)
+	h.want(historyShort, operatorv1.ConditionTrue, reason.BackupHistoryShort,
+		"node "+string(a.Node())+": room for 1 (to unblock: grow)", "node "+string(b.Node())+": too large")
+	h.want(degraded, operatorv1.ConditionFalse, "")
+	h.after(pace, a, b)
+	h.want(historyShort, operatorv1.ConditionFalse, "")
 }
 
 // D3.

@@ -55,9 +55,9 @@ func Sentence(f reason.Finding) string {
 	return f.Message() + " (to unblock: " + unblock + ")"
 }
 
-// drifting matches what differs in each pass while a fault lasts: the local port of a failed connection, the time at which a
-// certificate was refused, and the room that a backup lacks.
-var drifting = regexp.MustCompile(`:\d+-(>|\\u003e)|current time \S+|\d+ MiB (of memory )?free, and it takes \d+`)
+// drifting matches what differs in each pass while a fault lasts: the local port of a failed connection, and the time at which a
+// certificate was refused. Both are in error texts of Go's libraries; a controller keeps its own sentences stable.
+var drifting = regexp.MustCompile(`:\d+-(>|\\u003e)|current time \S+`)
 
 // SayTheSame reports whether two texts, plain or JSON, differ at most in numbers that drift. Such a change is not worth a write,
 // which goes to the etcd that is in trouble.

@@ -248,7 +248,7 @@ func TestBackupsWaitForADefragmentation(t *testing.T) {
 	config := func(h *host, log io.Writer, afterALine func()) backup.Config {
 		return backup.Config{
 			Endpoint: h.url(clientPort), TLS: c.TLS(), DataDirectory: h.data(), Kubernetes: t.TempDir(),
-			Now: time.Now, Log: &killer{Writer: log, lines: 1, kill: afterALine},
+			DiskBytes: sharedDisk, Now: time.Now, Log: &killer{Writer: log, lines: 1, kill: afterALine},
 		}
 	}
 	// One of these times is in the half hour after the host's turn.

@@ -26,6 +26,9 @@ func TestMain(m *testing.M) {
 		os.Exit(1)
 	}
 	etcdBinary = path
+	if err := os.Setenv("SHARED_DISK_GIB", fmt.Sprint(sharedDisk>>30)); err != nil {
+		panic(err)
+	}
 	os.Exit(m.Run())
 }
 

@@ -111,7 +111,7 @@ func TestAHostReportsWhoFillsTheDatabase(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
 		ended := make(chan struct{})
 		go func() {
-			backup.Keep(ctx, backup.Config{Endpoint: h.url(clientPort), TLS: c.files, Kubernetes: t.TempDir(), Now: func() time.Time { return now }, Log: t.Output()}, folder)
+			backup.Keep(ctx, backup.Config{DiskBytes: sharedDisk, Endpoint: h.url(clientPort), TLS: c.files, Kubernetes: t.TempDir(), Now: func() time.Time { return now }, Log: t.Output()}, folder)
 			close(ended)
 		}()
 		c.eventually(t, "there is a backup", func(*etcdclient.Client) error {
