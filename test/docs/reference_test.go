@@ -1,0 +1,57 @@
+package docs
+
+import (
+	"path"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestTheReferenceNamesWhatTheCodeHas(t *testing.T) {
+	for name, test := range map[string]struct {
+		root    string
+		pattern string
+		pages   []string
+	}{
+		"subcommands":                  {"cmd", `\bUse: +"([a-z-]+)`, []string{"commands.md"}},
+		"annotations, labels and keys": {"pkg", `"(etcd\.openshift\.io/[a-z-]+)"`, []string{"annotations.md", "file-formats.md"}},
+		"codes of hosts":               {"pkg/decide/facts", `HostCode = "(\w+)"`, []string{"file-formats.md"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var text string
+			for _, page := range test.pages {
+				text += read(t, repository, "docs/"+page)
+			}
+			pattern, found := regexp.MustCompile(test.pattern), 0
+			for _, file := range filesIn(t, repository, []string{test.root}, ".go") {
+				for _, match := range pattern.FindAllStringSubmatch(read(t, repository, file), -1) {
+					found++
+					if !regexp.MustCompile("`" + regexp.QuoteMeta(match[1]) + "[` =]").MatchString(text) {
+						t.Errorf("%s has %s, which is not in %v", file, match[1], test.pages)
+					}
+				}
+			}
+			if found == 0 {
+				t.Errorf("nothing in %s matches %s", test.root, pattern)
+			}
+		})
+	}
+}
+
+func TestTheManualAndTheHostsHaveTheSameScripts(t *testing.T) {
+	const scripts = "pkg/host/install/scripts"
+	commands := read(t, repository, "docs/commands.md")
+	for _, file := range filesIn(t, repository, []string{scripts}, ".sh") {
+		if !strings.Contains(commands, "`"+path.Base(file)+"`") {
+			t.Errorf("docs/commands.md does not name %s", path.Base(file))
+		}
+	}
+	called := regexp.MustCompile(`/usr/local/bin/([\w-]+\.sh)`)
+	for _, page := range filesIn(t, repository, []string{"docs"}, ".md") {
+		for _, match := range called.FindAllStringSubmatch(read(t, repository, page), -1) {
+			if !resolves(t, repository, path.Join(scripts, match[1])) {
+				t.Errorf("%s calls %s, which hosts do not have", page, match[1])
+			}
+		}
+	}
+}
