@@ -16,14 +16,12 @@ var (
 	operatorRemoves  = define(move{text: "the operator removes the member on %s"})
 	operatorInforms  = define(move{text: "the operator writes cluster.json on %s"})
 	operatorRestarts = define(move{text: "the revision that follows a restore restarts etcd on %s"})
-	machineReplaced  = define(move{text: "the Machine of %s is deleted, and the operator removes its member", destroys: true})
 )
 
 // operatorView is all that the operator sees. It runs beside the quorum, and every timeout has passed.
 type operatorView struct {
 	voters, learners, unstarted set
 	serving, reached            set
-	deleting                    set
 	codes                       [maxHosts]facts.HostCode
 }
 
@@ -52,7 +50,6 @@ func (m *mover) operatorMoves(reports *[maxHosts]start.Decision) {
 			m.add(operatorRestarts, only(i), func(s *state) { s.hosts[i].stop() })
 		}
 	}
-	m.replaceMachines(view)
 	switch d := m.decision(view); d.action {
 	case membership.AddLearner:
 		m.add(operatorAdds, only(d.host), func(s *state) {
@@ -66,22 +63,6 @@ func (m *mover) operatorMoves(reports *[maxHosts]start.Decision) {
 		})
 	case membership.RemoveMember:
 		m.add(operatorRemoves, only(d.host), func(s *state) { s.remove(s.newest, d.host) })
-	}
-}
-
-// replaceMachines is the way out when two of five voters have lost their data. Rule R17.4 repairs neither while the other
-// is down, and the conditions advise deleting a Machine.
-func (m *mover) replaceMachines(view operatorView) {
-	withoutData := view.voters & m.where(m.from, func(i int, _ *host) bool { return reportsLostData(view.codes[i]) })
-	if withoutData.size() < 2 {
-		return
-	}
-	view.deleting = withoutData & -withoutData
-	if d := m.decision(view); d.action == membership.RemoveMember && view.deleting.has(d.host) {
-		m.add(machineReplaced, view.deleting, func(s *state) {
-			s.remove(s.newest, d.host)
-			s.hosts[d.host] = host{off: true}
-		})
 	}
 }
 
@@ -111,7 +92,6 @@ func (w *world) decide(v operatorView) operatorDecision {
 			node := f.Node(name)
 			node.Ready, node.Etcd.Cause = facts.Known(v.reached.has(i)), code
 			node.Etcd.Ready, node.Etcd.ContainerReady = facts.Known(v.serving.has(i)), facts.Known(v.serving.has(i))
-			f.Machine(name).Deleting = v.deleting.has(i)
 			if reportsLostData(code) {
 				node.Etcd.LostData, node.Etcd.DataDamaged = name.ID(), code == facts.HostDataDamaged
 			}

@@ -25,9 +25,12 @@ func (p *draft) considerBroken(m *facts.HostedMember) {
 }
 
 // otherVotersHealthy: if another one is down too, the fault may be elsewhere, and the data of this one may be needed.
+// Beside a healthy quorum, a voter whose host also reports lost data does not count: each would wait for the other forever.
 func (p *draft) otherVotersHealthy(m *facts.HostedMember) reason.Finding {
+	healthyQuorum := p.HealthyVoters >= facts.Quorum(p.Voters)
 	for _, other := range p.SortedMembers {
-		if other != m && !other.Learner && !other.IsHealthy() {
+		needsRepair := healthyQuorum && hasLostData(other) && other.Health == facts.Unhealthy
+		if other != m && !other.Learner && !other.IsHealthy() && !needsRepair {
 			return waitsForVoter(m, other)
 		}
 	}

@@ -47,6 +47,22 @@ var mendCases = []testCase{
 		want:  waits(a, reason.WaitingForRemainingVoters),
 	},
 	{
+		name:  "R17.4 of five voters, two without data are repaired one after the other",
+		world: edits(world.Voter(d, world.E), world.Desired(5), withoutData(a, time.Hour, false), withoutData(b, time.Hour, true)),
+		want:  removes(a, reason.RemovingMemberWithoutData),
+	},
+	{
+		name:  "R17.4 of five voters, one without data waits for another that is down for an unknown cause",
+		world: edits(world.Voter(d, world.E), world.Desired(5), withoutData(a, time.Hour, false), world.Unhealthy(b, time.Hour)),
+		want:  waits(a, reason.WaitingForRemainingVoters),
+	},
+	{
+		name: "R17.4 or for one whose health is not known",
+		world: edits(world.Voter(d, world.E), world.Desired(5), withoutData(a, time.Hour, false), withoutData(b, time.Hour, true),
+			health(b, facts.HealthUnknown)),
+		want: waits(a, reason.WaitingForRemainingVoters),
+	},
+	{
 		name:    "T10 a restored cluster takes back the host that it knows, and removes nobody for a machine that was replaced after the backup",
 		world:   edits(world.MemberGone(b, c), world.GuardGone(b, c), notReady(c), world.Waiting(d), world.MachineGone(d)),
 		want:    adds(b, reason.AddingLearner),
