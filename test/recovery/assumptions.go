@@ -21,7 +21,9 @@ const (
 // couldServe returns the voters of a cluster that have their data and are not disabled, if they are a quorum without
 // host i.
 func (w *world) couldServe(s *state, c uint8, i int) set {
-	voters := s.clusters[c].voters & w.where(s, func(j int, h *host) bool { return j != i && h.isMember(c) && h.disabled != c })
+	voters := s.clusters[c].voters & w.where(s, func(j int, h *host) bool {
+		return j != i && h.isMember(c) && (h.running || h.disabled != c)
+	})
 	if !s.isQuorum(c, voters) {
 		return 0
 	}

@@ -1,13 +1,14 @@
 // Package recovery tries every order of faults, restores and repairs in a cluster of three or five hosts. Hosts, the
 // restore command and the operator move as the shipped decisions say: start.Decide, start.Fence, start.Superseded,
-// restore.Decide and decide.About. How they gather their facts, and etcd itself, are written here a second time.
+// Cluster.ToAsk, restore.Decide and decide.About. How they gather their facts, and etcd itself, are written here
+// a second time.
 //
 // Three properties must hold in every state:
 //
 //   - One cluster: a cluster that a restore has replaced never has quorum again.
 //   - Last copy: no program destroys the last copy of an acknowledged write. Backups do not count, since they are pruned.
 //   - Way back: all hosts can become voters again without a further fault, and without a restore unless quorum is lost
-//     for good.
+//     for good. There is one known exception, which takes two restores: see wronglyFenced.
 //
 // The first property cannot hold without assumptions. They are listed in assumptions.go, and a test shows that each one is
 // needed.

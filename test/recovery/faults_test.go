@@ -114,11 +114,11 @@ func TestBrokenDecisionsAreFound(t *testing.T) {
 			change: restoreSees(func(s *restore.Situation) { s.Others = nil }),
 		},
 		{
-			name: "quorum-restore.sh compares no revisions", budget: budget{writes: 1, restores: 1, powerCuts: 1, cuts: 1}, violates: "last copy",
+			name: "quorum-restore.sh compares no revisions", budget: budget{writes: 1, restores: 1, powerCuts: 1}, violates: "last copy",
 			change: restoreSees(func(s *restore.Situation) { s.Revision = 1 << 20 }),
 		},
 		{
-			name: "a disabled host stays disabled in the restored cluster", budget: budget{restores: 1, powerCuts: 1}, violates: "way back",
+			name: "a disabled host ignores the restored cluster", budget: budget{restores: 1, powerCuts: 1}, violates: "way back",
 			change: func(w *world) {
 				w.start = func(s start.Situation) start.Decision {
 					if s.Disabled {
@@ -163,7 +163,7 @@ func TestEachAssumptionIsNeeded(t *testing.T) {
 	find(t, []seed{
 		without("lostMinority", lostMinority, budget{restores: 1, cuts: 1}),
 		without("restoredHostAnswers", restoredHostAnswers, budget{restores: 1, powerCuts: 2}),
-		without("listsAreCurrent", listsAreCurrent, budget{backups: 1, restores: 2, powerCuts: 1}),
+		without("listsAreCurrent", listsAreCurrent, budget{backups: 1, restores: 2, cuts: 1}),
 		without("earlierRestoreIsDisabled", earlierRestoreIsDisabled, budget{restores: 2, powerCuts: 1}),
 	})
 }

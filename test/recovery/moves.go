@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
@@ -53,6 +54,8 @@ type mover struct {
 	steps []step
 	// serving are the members of the newest cluster that have quorum in from.
 	serving set
+	// reports are what hosts say in from about why their etcd is down.
+	reports [maxHosts]facts.HostCode
 	// decided has the operator's decisions, which take long and depend on little.
 	decided map[operatorView]operatorDecision
 	// excluded counts steps that were left out because they break an assumption.
@@ -61,14 +64,15 @@ type mover struct {
 
 func (m *mover) successors(s *state) []step {
 	m.from, m.steps, m.serving = s, m.steps[:0], m.world.serving(s, s.newest)
-	var reports [maxHosts]start.Decision
 	for i := range m.hosts {
-		reports[i] = m.startMoves(i)
+		m.reports[i] = m.startMoves(i).Code
+	}
+	for i := range m.hosts {
 		m.restoreMoves(i)
 		m.repairMoves(i)
 		m.faultMoves(i)
 	}
-	m.operatorMoves(&reports)
+	m.operatorMoves()
 	m.clusterMoves()
 	return m.steps
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
-	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
 var (
@@ -30,7 +29,7 @@ type operatorDecision struct {
 	host   int
 }
 
-func (m *mover) operatorMoves(reports *[maxHosts]start.Decision) {
+func (m *mover) operatorMoves() {
 	if m.serving == 0 || m.from.restoring != 0 && !m.races {
 		return
 	}
@@ -42,7 +41,7 @@ func (m *mover) operatorMoves(reports *[maxHosts]start.Decision) {
 			continue
 		}
 		view.reached |= only(i)
-		view.codes[i] = reports[i].Code
+		view.codes[i] = m.reports[i]
 		if m.lags && (h.file.id != s.newest || !(m.serving & c.voters).has(i)) {
 			m.add(operatorInforms, only(i), func(s *state) { s.inform(i) })
 		}

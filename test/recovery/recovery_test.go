@@ -28,6 +28,7 @@ func defaultWorlds() []*world {
 		of(3, "a restore that races the operator", budget{writes: 1, restores: 1}, races),
 		of(3, "two restores, a write, a backup", budget{writes: 1, backups: 1, restores: 2}),
 		of(3, "two restores, a backup, a power cut", budget{backups: 1, restores: 2, powerCuts: 1}),
+		of(3, "two restores, a backup, a cut link", budget{backups: 1, restores: 2, cuts: 1}),
 		of(3, "a restore, a write, damage, tight disks", budget{writes: 1, restores: 1, damages: 1}, tight),
 		of(3, "damage twice, a write", budget{writes: 1, damages: 2}),
 		of(3, "damage, a disabled host, a write", budget{writes: 1, damages: 1, disables: 1}),
@@ -41,7 +42,7 @@ func fullWorlds() []*world {
 	return []*world{
 		of(3, "two restores, two power cuts", budget{restores: 2, powerCuts: 2}),
 		of(3, "two restores, a power cut, a cut link", budget{restores: 2, powerCuts: 1, cuts: 1}),
-		of(3, "two restores, damage", budget{restores: 2, damages: 1}),
+		of(3, "two restores, a write, damage", budget{writes: 1, restores: 2, damages: 1}),
 		of(3, "two restores, late files", budget{restores: 2}, lags),
 		of(3, "two restores that race the operator, a write", budget{writes: 1, restores: 2}, races),
 		of(3, "a restore, damage, a cut link", budget{restores: 1, damages: 1, cuts: 1}),

@@ -20,15 +20,15 @@ var (
 
 	backupRestored = define(move{text: "the backup is restored on %s", spends: true})
 	ownRestored    = define(move{text: "quorum-restore.sh goes on with the data of %s", spends: true})
-	backupNeeded   = define(move{text: "the backup is restored on %s, since quorum is lost for good"})
-	ownNeeded      = define(move{text: "quorum-restore.sh goes on with the data of %s, since quorum is lost for good"})
+	backupNeeded   = define(move{text: "the backup is restored on %s, since quorum cannot return"})
+	ownNeeded      = define(move{text: "quorum-restore.sh goes on with the data of %s, since quorum cannot return"})
 )
 
 // restoreMoves is the next step of cluster-restore.sh and of quorum-restore.sh on host i. The administrator names every
 // other host with --lost, right or wrong.
 func (m *mover) restoreMoves(i int) {
 	s, h := m.from, &m.from.hosts[i]
-	needed := m.quorumLostForGood(s)
+	needed := m.quorumLostForGood(s) || m.wronglyFenced(i)
 	// All hosts are alike until the first restore, so that one may as well be on the first host.
 	chosen := s.restoring.has(i) || s.restoring == 0 && s.left[restores] > 0 && (i == 0 || s.newest > 1)
 	if s.restoring.has(i) {
@@ -57,6 +57,18 @@ func (m *mover) restoreMoves(i int) {
 			m.publish(i, situation, needed)
 		}
 	}
+}
+
+// wronglyFenced reports whether a voter of the newest cluster waits because host i seems to have later data, and so advises a
+// restore there. That takes a restore which heard of no host with the revisions of the restore before it.
+func (m *mover) wronglyFenced(i int) bool {
+	s, seemsLater := m.from, m.from.hosts[i].record
+	if seemsLater.cluster == 1 || seemsLater.cluster == s.newest {
+		return false
+	}
+	return m.serving == 0 && s.clusters[s.newest].voters&m.where(s, func(_ int, h *host) bool {
+		return h.isMember(s.newest) && !h.running && h.asks().has(i) && seemsLater.revision > h.record.revision
+	}) != 0
 }
 
 // followAdvice disables the first host that a refusal asks for.
@@ -99,7 +111,7 @@ func (m *mover) restoreSituation(i int) (situation restore.Situation, lost set) 
 			o.Lost, o.Answers, o.Recorded = true, true, int64(other.record.revision)
 			if other.running {
 				o.Runs = facts.True
-			} else if other.disabled != 0 && other.disabled == h.clusterID() {
+			} else if other.disabled == h.clusterID() || m.reports[j] == facts.HostDisabled {
 				o.Runs = facts.False
 			}
 			if other.served || o.Runs.Fails() {
@@ -124,6 +136,11 @@ func (m *mover) publish(i int, situation restore.Situation, needed bool) {
 		replaced |= m.from.clusters[m.from.newest].replaced
 	}
 	newest, _ := restore.Newest(situation)
+	for j := range m.hosts {
+		if h.file.former.has(j) && m.from.reaches(i, j) {
+			newest = max(newest, int64(m.from.hosts[j].record.revision))
+		}
+	}
 	first := max(uint8(newest), source.revision) + margin
 	if m.breaksEarlierRestoreIsDisabled(m.from, i, first) {
 		m.excluded++
@@ -143,7 +160,8 @@ func (m *mover) publish(i int, situation restore.Situation, needed bool) {
 		h.data = data{condition: start.Readable, cluster: s.newest, writes: source.writes}
 		h.record, h.disabled = record{s.newest, first}, 0
 		h.file = clusterFile{id: s.newest, endpoints: only(i), former: h.file.endpoints | h.file.former}
-		if s.restoring.has(i) {
+		// A command that lost quorum halfway was run again, and has read cluster.json again.
+		if s.restoring.has(i) && situation.Quorum.Holds() {
 			h.file.former |= s.remembered
 		}
 		s.restoring, s.remembered = 0, 0

@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"strings"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -79,13 +80,23 @@ func (m *mover) startMoves(i int) (report start.Decision) {
 	return report
 }
 
-// asks returns the endpoints that a starting host asks.
-func (h *host) asks() set {
-	if h.file.endpoints.size() == 1 {
-		return h.file.endpoints | h.file.former
+// toAsk has the result of Cluster.ToAsk for all endpoints and former endpoints.
+var toAsk = func() (table [1 << maxHosts][1 << maxHosts]set) {
+	list := func(hosts int) []string {
+		return strings.FieldsFunc(set(hosts).names(), func(r rune) bool { return r == '+' })
 	}
-	return h.file.endpoints
-}
+	for endpoints := range table {
+		for former := range table[endpoints] {
+			for _, name := range (start.Cluster{Endpoints: list(endpoints), Former: list(former)}).ToAsk() {
+				table[endpoints][former] |= only(name[0] - 'A')
+			}
+		}
+	}
+	return table
+}()
+
+// asks returns the endpoints that a starting host asks.
+func (h *host) asks() set { return toAsk[h.file.endpoints][h.file.former] }
 
 func (m *mover) situation(i int) start.Situation {
 	h, c := &m.from.hosts[i], &m.from.clusters[m.from.newest]

@@ -11,7 +11,7 @@ import (
 const (
 	maxHosts = 5
 	// maxClusters counts the first cluster and one for each restore. Clusters are numbered from 1, oldest first.
-	maxClusters = 5
+	maxClusters = 6
 	maxArchives = 4
 )
 
