@@ -63,14 +63,3 @@ func (c *Client) AddReplaced(ctx context.Context, endpoint string, ids []uint64)
 	}
 	return nil
 }
-
-// Value returns the value of a key; empty if there is none. Errors: those of MemberList.
-func (c *Client) Value(ctx context.Context, endpoint, key string) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
-	defer cancel()
-	value, err := firstAnswer(ctx, c, oneEach([]string{endpoint}), func(ctx context.Context, conn Conn) (string, error) { return conn.Get(ctx, key) })
-	if err != nil {
-		return "", fmt.Errorf("read %s: %w", key, err)
-	}
-	return value, nil
-}

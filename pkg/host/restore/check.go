@@ -52,7 +52,7 @@ func (r *restoring) identity(ctx context.Context) decide.Identity {
 	id := decide.Identity{Clusters: r.lineage(ctx), Addresses: hostsOf(slices.Concat(r.cluster.Endpoints, r.cluster.Former))}
 	var present backup.Contents
 	for _, key := range backup.IdentityKeys() {
-		value, err := r.client.Value(ctx, r.Endpoint, key)
+		value, err := r.client.ReadKey(ctx, r.Endpoint, key)
 		if err != nil {
 			present = r.stored()
 			break

@@ -151,7 +151,7 @@ func (s Situation) listed() int {
 func (s Situation) withoutData() Decision {
 	i := s.listed()
 	switch {
-	case i >= 0 && s.List.Members[i].Started() && s.ClusterDisabled:
+	case s.ClusterDisabled:
 		return waitDisabled
 	case i >= 0 && s.List.Members[i].Started():
 		code := facts.HostDataLost

@@ -59,3 +59,12 @@ func TestAHostIsNotDisabledInTheClusterThatReplacedItsOwn(t *testing.T) {
 		}
 	}
 }
+
+// Otherwise it would become a voter, and stay down at its next restart.
+func TestADisabledHostWithoutDataDoesNotJoinTheSameCluster(t *testing.T) {
+	for _, list := range []string{"this host is not listed", "this host was added"} {
+		if d := Decide(Situation{List: lists[list], PeerURL: here, ClusterDisabled: true}); d.Step != Wait || d.Code != facts.HostDisabled {
+			t.Errorf("%s: got %+v", list, d)
+		}
+	}
+}
