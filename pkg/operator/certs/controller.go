@@ -87,7 +87,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 		return pass.Result{Unread: true}
 	}
 	now := c.Clock.Now()
-	if !clocksAgree(now, p.Objects.Nodes.Items) {
+	if !clocksAgree(now, p.Objects.Nodes.Items) && !c.agreesWithRestore(ctx, now) {
 		return pass.Result{Unread: true, Findings: pass.Say(reason.Finding{Reason: reason.ClocksDisagree})}
 	}
 	leaves := leavesOf(p.Snapshot.Nodes)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/x509"
 	"fmt"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,6 +25,15 @@ func AddFacts(s *facts.Snapshot, cached corelisters.ConfigMapLister) {
 	for i := range s.NodeStatuses {
 		s.NodeStatuses[i].Unfit = true
 	}
+}
+
+// agreesWithRestore reports whether the recovery host's clock showed about this time when it restored (R14.6). Restored
+// Nodes have the heartbeats of the backup, and kubelets take up to five minutes to report new ones.
+func (c *controller) agreesWithRestore(ctx context.Context, now time.Time) bool {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	record, err := c.core.ConfigMaps(namespace).Get(ctx, restoredcas.Name, metav1.GetOptions{})
+	return err == nil && now.Sub(record.CreationTimestamp.Time).Abs() < backdate
 }
 
 // readRestored reads what a restore has recorded, if anything.

@@ -41,6 +41,7 @@ func (b *bench) restore(backup backedUp) {
 		restoredcas.ServerKey: b.trustedBy("node-a", &server), restoredcas.MetricsKey: b.trustedBy("node-a", &metric),
 		restoredcas.APIServerKey: b.server("node-a").bundle,
 	}}
+	record.CreationTimestamp = metav1.NewTime(b.clock.Now())
 	for _, object := range backup.objects {
 		b.store(object.DeepCopyObject())
 	}
@@ -70,7 +71,8 @@ func (b *bench) heal(backup backedUp) (restarts int) {
 	b.Helper()
 	restoredAt := b.latest.server
 	for range 20 {
-		p := b.passOf(b.clock.Now(), world.Facts(func(s *facts.Snapshot) {
+		// The Nodes have the heartbeats of the backup.
+		p := b.passOf(b.clock.Now().AddDate(0, 0, -3), world.Facts(func(s *facts.Snapshot) {
 			s.MemberList, s.Members, s.LatestRevision = facts.Unknown, nil, b.latest.etcd
 		}))
 		// Until they restart, the restored status of the API servers names the revisions of the backup.
