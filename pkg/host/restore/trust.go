@@ -36,8 +36,9 @@ var (
 // cas is a bundle of CA certificates.
 type cas []*x509.Certificate
 
-// parseCAs also finds the certificates in a stored ConfigMap, since protobuf keeps text as it is.
+// parseCAs also finds the certificates in a stored ConfigMap, which may be protobuf or JSON.
 func parseCAs(text []byte) (all cas) {
+	text = bytes.ReplaceAll(text, []byte(`\n`), []byte("\n"))
 	for _, found := range certificateBlock.FindAll(text, -1) {
 		if block, _ := pem.Decode(found); block != nil {
 			if ca, err := x509.ParseCertificate(block.Bytes); err == nil {
@@ -71,7 +72,7 @@ func (r *restoring) recordCAs(ctx context.Context, endpoint string) error {
 	}
 	host := map[string]cas{}
 	// A backup that was made while an earlier restore was healing has that restore's record.
-	earlier, err := r.client.ReadKey(ctx, endpoint, configMaps+restoredcas.Name)
+	earlier, err := r.client.ReadKey(ctx, endpoint, path.Join(configMaps, restoredcas.Namespace, restoredcas.Name))
 	if err != nil {
 		return err
 	}
@@ -93,32 +94,61 @@ func (r *restoring) recordCAs(ctx context.Context, endpoint string) error {
 	if err := r.checkCAs(host[restoredcas.ServerKey]); err != nil {
 		return err
 	}
-	// API servers also read objects that are stored as JSON, and unencrypted ones while encryption is on.
-	record, err := json.Marshal(map[string]any{
-		"apiVersion": "v1", "kind": "ConfigMap",
+	servers := host[restoredcas.ServerKey]
+	if err := r.extendClientBundles(ctx, endpoint, configMaps, servers); err != nil {
+		return err
+	}
+	return r.writeConfigMap(ctx, endpoint, configMaps, restoredcas.Namespace, restoredcas.Name, map[string]string{
+		restoredcas.ServerKey: servers.String(), restoredcas.MetricsKey: host[restoredcas.MetricsKey].String(),
+		restoredcas.APIServerKey: r.trustedByAPIServer(servers).String(),
+	})
+}
+
+// extendClientBundles adds the host's CAs to the copies of the bundle that the operator mounts and that API servers roll
+// out. The operator would do the same, but a client that took the restored copy before then could not reach etcd.
+func (r *restoring) extendClientBundles(ctx context.Context, endpoint, configMaps string, host cas) error {
+	for namespace, name := range map[string]string{"openshift-config": "etcd-serving-ca", "openshift-etcd-operator": "etcd-ca-bundle"} {
+		stored, err := r.client.ReadKey(ctx, endpoint, path.Join(configMaps, namespace, name))
+		if err != nil {
+			return err
+		}
+		trusted := parseCAs([]byte(stored))
+		if len(trusted) == 0 {
+			trusted = r.backupCAs[restoredcas.ServerKey]
+		}
+		if missing := host.without(trusted); stored != "" && len(trusted) > 0 && len(missing) > 0 {
+			data := map[string]string{"ca-bundle.crt": trusted.String() + missing.String()}
+			if err := r.writeConfigMap(ctx, endpoint, configMaps, namespace, name, data); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// writeConfigMap stores a ConfigMap as JSON. API servers read that as well as protobuf, and they read unencrypted objects
+// while encryption is on.
+func (r *restoring) writeConfigMap(ctx context.Context, endpoint, configMaps, namespace, name string, data map[string]string) error {
+	text, err := json.Marshal(map[string]any{
+		"apiVersion": "v1", "kind": "ConfigMap", "data": data,
 		"metadata": map[string]string{
-			"namespace": restoredcas.Namespace, "name": restoredcas.Name, "uid": rand.Text(),
-			"creationTimestamp": r.Now().UTC().Format(time.RFC3339),
-		},
-		"data": map[string]string{
-			restoredcas.ServerKey: host[restoredcas.ServerKey].String(), restoredcas.MetricsKey: host[restoredcas.MetricsKey].String(),
-			restoredcas.APIServerKey: r.trustedByAPIServer(host[restoredcas.ServerKey]).String(),
+			"namespace": namespace, "name": name, "uid": rand.Text(), "creationTimestamp": r.Now().UTC().Format(time.RFC3339),
 		},
 	})
 	if err != nil {
 		return err
 	}
-	return r.client.WriteKey(ctx, endpoint, configMaps+restoredcas.Name, string(record))
+	return r.client.WriteKey(ctx, endpoint, path.Join(configMaps, namespace, name), string(text))
 }
 
-// readBackupCAs fills backupCAs, and returns the prefix of the keys of etcd's ConfigMaps; empty if there are none.
+// readBackupCAs fills backupCAs, and returns the prefix of the keys of ConfigMaps; empty if there is no bundle.
 func (r *restoring) readBackupCAs(ctx context.Context, endpoint string) (configMaps string, err error) {
 	for _, prefix := range storagePrefixes {
-		configMaps = prefix + "/configmaps/" + restoredcas.Namespace + "/"
+		configMaps = prefix + "/configmaps"
 		r.backupCAs = map[string]cas{}
 		found := false
 		for key, name := range map[string]string{restoredcas.ServerKey: "etcd-ca-bundle", restoredcas.MetricsKey: "etcd-metrics-ca-bundle"} {
-			stored, err := r.client.ReadKey(ctx, endpoint, configMaps+name)
+			stored, err := r.client.ReadKey(ctx, endpoint, path.Join(configMaps, restoredcas.Namespace, name))
 			if err != nil {
 				return "", err
 			}

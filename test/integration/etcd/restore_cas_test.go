@@ -21,6 +21,7 @@ import (
 // R14.9: the host has dropped the CA that the backup has.
 func TestARestoreAcrossCARotations(t *testing.T) {
 	const configMaps, encrypted = "/kubernetes.io/configmaps/openshift-etcd/", "k8s:enc:aescbc:v1:1:\x00\x01"
+	const forAPIServers = "/kubernetes.io/configmaps/openshift-config/etcd-serving-ca"
 	c := startAsPods(t, 1)
 	h := c.hosts[0]
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS()})
@@ -50,7 +51,8 @@ func TestARestoreAcrossCARotations(t *testing.T) {
 	// backUp returns a snapshot, without other files, in which the bundle's ConfigMap is stored like this.
 	backUp := func(stored string) restore.Config {
 		c.eventually(t, "the bundle is stored", func(*etcdclient.Client) error {
-			return client.WriteKey(t.Context(), h.url(clientPort), configMaps+"etcd-ca-bundle", stored)
+			return errors.Join(client.WriteKey(t.Context(), h.url(clientPort), configMaps+"etcd-ca-bundle", stored),
+				client.WriteKey(t.Context(), h.url(clientPort), forAPIServers, stored))
 		})
 		made, err := filepath.Glob(filepath.Join(c.backUp(t, h), "snapshot_*.db"))
 		directory := t.TempDir()
@@ -81,7 +83,14 @@ func TestARestoreAcrossCARotations(t *testing.T) {
 		if _, err := etcdclient.Meet(t.Context(), address, operator); err != nil {
 			t.Errorf("etcd refuses the certificate that the operator has in the backup: %v", err)
 		}
-		var record struct{ Data map[string]string }
+		var record, copied struct{ Data map[string]string }
+		c.eventually(t, "the bundle for API servers is read", func(*etcdclient.Client) error {
+			stored, err := client.ReadKey(t.Context(), h.url(clientPort), forAPIServers)
+			return errors.Join(err, json.Unmarshal([]byte(stored), &copied))
+		})
+		if got := copied.Data["ca-bundle.crt"]; !strings.Contains(got, string(present)) || !strings.Contains(got, string(ca.PEM())) {
+			t.Errorf("API servers would roll out with %q", got)
+		}
 		c.eventually(t, "the record is read", func(*etcdclient.Client) error {
 			stored, err := client.ReadKey(t.Context(), h.url(clientPort), configMaps+"etcd-restored-cas")
 			return errors.Join(err, json.Unmarshal([]byte(stored), &record))
