@@ -149,6 +149,8 @@ spec:
     - *resources
     - *certs
     - &host {name: host, mountPath: /etc/kubernetes/etcd-host}
+    # Root runs these binaries on the host, so no container that answers the network may write them.
+    - &bin {name: bin, mountPath: /etc/kubernetes/etcd-host/bin, readOnly: true}
     - {name: manifests, mountPath: /etc/kubernetes/manifests, readOnly: true}
     - {name: logs, mountPath: /var/log/pods, readOnly: true}
     - &data {name: data, mountPath: /var/lib/etcd}
@@ -172,7 +174,7 @@ spec:
     - *resources
     - *certs
     - {name: host, mountPath: /etc/kubernetes/etcd-host, readOnly: true}
-    - &status {name: backups, mountPath: /var/lib/etcd-auto-backup, readOnly: true}
+    - &status {name: backup-status, mountPath: /var/lib/etcd-backup-status, readOnly: true}
   - name: etcd-readyz
     image: ETCD_IMAGE
     imagePullPolicy: IfNotPresent
@@ -190,7 +192,7 @@ spec:
     resources: {requests: {cpu: 10m, memory: 30Mi}}
     terminationMessagePolicy: FallbackToLogsOnError
     securityContext: *reader
-    volumeMounts: [*resources, *certs, *host, *data, *status]
+    volumeMounts: [*resources, *certs, *host, *bin, *data, *status]
   # It is a container of its own, so that a disk that hangs holds up no answer to a probe. It sees the files of static pods where
   # the host has them: a person runs the same program there.
   - name: etcd-backup
@@ -202,16 +204,23 @@ spec:
     securityContext: *reader
     volumeMounts:
     - {name: static-pods, mountPath: /etc/kubernetes/static-pod-resources, readOnly: true}
+    # It copies etcd and etcdutl there, for a restore.
+    - {name: bin, mountPath: /etc/kubernetes/static-pod-resources/etcd-host/bin}
     - {name: manifests, mountPath: /etc/kubernetes/manifests, readOnly: true}
+    # It checks the free space before a defragmentation.
+    - {name: data, mountPath: /var/lib/etcd, readOnly: true}
     - {name: backups, mountPath: /var/lib/etcd-auto-backup}
+    - {name: backup-status, mountPath: /var/lib/etcd-backup-status}
   # Only folders of the host: after a power cut the kubelet asks the API server about other volumes before it starts the pod,
   # and the API server may be waiting for this etcd.
   volumes:
   - {name: resources, hostPath: {path: /etc/kubernetes/static-pod-resources/etcd-pod-REVISION, type: Directory}}
   - {name: certs, hostPath: {path: /etc/kubernetes/static-pod-resources/etcd-certs, type: Directory}}
   - {name: host, hostPath: {path: /etc/kubernetes/static-pod-resources/etcd-host, type: Directory}}
+  - {name: bin, hostPath: {path: /etc/kubernetes/static-pod-resources/etcd-host/bin, type: Directory}}
   - {name: static-pods, hostPath: {path: /etc/kubernetes/static-pod-resources, type: Directory}}
   - {name: manifests, hostPath: {path: /etc/kubernetes/manifests, type: Directory}}
   - {name: data, hostPath: {path: /var/lib/etcd, type: DirectoryOrCreate}}
   - {name: backups, hostPath: {path: /var/lib/etcd-auto-backup, type: DirectoryOrCreate}}
+  - {name: backup-status, hostPath: {path: /var/lib/etcd-backup-status, type: DirectoryOrCreate}}
   - {name: logs, hostPath: {path: /var/log/pods, type: DirectoryOrCreate}}

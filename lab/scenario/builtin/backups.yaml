@@ -19,6 +19,22 @@ steps:
         curl -skf "https://$$address:9980/backup" | tee /dev/stderr | grep -q '"reason":"BackupsCurrent"' || exit 1
       done
     within: 2m
+# The directory has nothing but backups. No container that answers the network sees them, or can change a binary of the host.
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      root=hosts/master-0/root
+      test -z "$$(ls $$root/var/lib/etcd-auto-backup | grep -v ^20)"
+      test -x $$root/etc/kubernetes/static-pod-resources/etcd-host/bin/etcdutl
+      for container in etcd etcd-readyz etcd-metrics; do
+        kubectl exec -n openshift-etcd etcd-master-0 -c $$container -- sh -ec '
+          test -x /etc/kubernetes/etcd-host/bin/etcd-member
+          test ! -w /etc/kubernetes/etcd-host/bin
+          test ! -e /var/lib/etcd-auto-backup'
+      done
+    within: 1m
 - create:
     object:
       apiVersion: config.openshift.io/v1alpha1
