@@ -89,9 +89,11 @@ The data of a member that is cut off may be old: then the names of the files say
 				}
 				if filepath.Clean(folder) == backups {
 					c.StatusFolder = statusFolder()
-					if err := record.Programs(command.Context(), host); err != nil {
-						fmt.Fprintln(c.Log, err)
-					}
+					go func() {
+						if err := record.Programs(command.Context(), host); err != nil {
+							fmt.Fprintln(c.Log, err)
+						}
+					}()
 				}
 				backup.Keep(command.Context(), c, folder)
 				return nil

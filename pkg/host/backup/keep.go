@@ -43,7 +43,10 @@ func Keep(ctx context.Context, c Config, folder string) {
 		}
 		if err != nil {
 			fmt.Fprintln(c.Log, err)
-			pause = retryAfter
+			// A new etcd has no data to back up until its first write, and another attempt costs nothing.
+			if !from.empty {
+				pause = retryAfter
+			}
 		}
 		select {
 		case <-time.After(pause):

@@ -27,6 +27,8 @@ type source struct {
 	header  etcdclient.Header
 	// database is the size of its database in bytes, and room how many more it may use.
 	database, room int64
+	// empty: nothing has been written to it yet.
+	empty bool
 	// place is its place among all voters.
 	place, voters int
 	copy          func(ctx context.Context, to io.Writer) error
@@ -48,6 +50,7 @@ func (c Config) ask(ctx context.Context, client *etcdclient.Client) source {
 		return s
 	}
 	s.Runs, s.database, s.room = facts.True, status.DatabaseBytes, status.DatabaseLimit-status.DatabaseUsed
+	s.empty = status.Revision <= 1
 	// It is linearizable: a member that gives one has all that a quorum had when it was asked.
 	list, err := client.MemberList(ctx, []string{c.Endpoint})
 	self := list.Find(s.header.Member)
