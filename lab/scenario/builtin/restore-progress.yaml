@@ -44,4 +44,6 @@ steps:
       ! grep RESTORE explained
     within: 2m
 - start: {host: master-2}
-- wait: {until: healthyVoters == 3, within: 3m}
+- wait:
+    until: healthyVoters == 3 and count(guards, .ready) == 3 and budget.disruptionsAllowed == 1
+    within: 3m
