@@ -2,7 +2,7 @@ name: restore-progress
 about: While a restored cluster grows back, one condition and explain say how far it is and nothing gives advice; after that, a failed member gets the usual advice.
 control-planes: 3
 min-voters: 1
-load: {clients: 3, writes: 20}
+load: {clients: 6, writes: 200}
 deadline: 20m
 steps:
 - wait:
