@@ -5,11 +5,11 @@ control-planes: 3
 # It stays on, or the lab would give up when its API server finds no etcd.
 workers: 1
 min-voters: 1
-load: {clients: 3, writes: 20}
+load: {clients: 4, writes: 200}
 deadline: 20m
 steps:
 - wait:
-    until: healthyVoters == 3 and count(guards, .ready) == 3 and len(revisions) == 3 and all(revisions, .current == 1) and operator("Available").status == "True"
+    until: healthyVoters == 3 and count(guards, .ready) == 3 and budget.disruptionsAllowed == 1 and len(revisions) == 3 and all(revisions, .current == 1) and operator("Available").status == "True"
     within: 3m
 - terminate: {host: master-0}
 - terminate: {host: master-1}
