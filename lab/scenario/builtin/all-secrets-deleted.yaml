@@ -2,7 +2,7 @@ name: all-secrets-deleted
 about: All Secrets of openshift-etcd are deleted; each member restarts once to trust new signers and then gets new certificates, and nobody helps.
 control-planes: 3
 api-server-operator: true
-load: {clients: 3, writes: 15}
+load: {clients: 4, writes: 200}
 deadline: 30m
 max-write-gap: 10s
 always:
@@ -10,7 +10,7 @@ always:
   that: healthyVoters >= 2
 steps:
 - wait:
-    until: healthyVoters == 3 and count(guards, .ready) == 3 and len(revisions) == 3 and all(revisions, .current == 1)
+    until: healthyVoters == 3 and count(guards, .ready) == 3 and budget.disruptionsAllowed == 1 and len(revisions) == 3 and all(revisions, .current == 1)
     within: 4m
 - run: {command: [kubectl, delete, secrets, --all, -n, openshift-etcd]}
 - wait:

@@ -2,11 +2,11 @@ name: restore-across-a-rotation
 about: A backup from before a CA rotation is restored; three members serve again, with certificates from the backup's signer, and nobody helps.
 control-planes: 3
 api-server-operator: true
-load: {clients: 3, writes: 15}
+load: {clients: 4, writes: 200}
 deadline: 30m
 steps:
 - wait:
-    until: healthyVoters == 3 and count(guards, .ready) == 3 and len(revisions) == 3 and all(revisions, .current == 1)
+    until: healthyVoters == 3 and count(guards, .ready) == 3 and budget.disruptionsAllowed == 1 and len(revisions) == 3 and all(revisions, .current == 1)
     within: 4m
 - run:
     command:

@@ -2,11 +2,11 @@ name: restore-across-two-rotations
 about: A backup is restored whose CA neither hosts nor API servers trust any more, and then once more; three members serve again each time, and nobody helps.
 control-planes: 3
 api-server-operator: true
-load: {clients: 3, writes: 15}
+load: {clients: 4, writes: 200}
 deadline: 30m
 steps:
 - wait:
-    until: healthyVoters == 3 and count(guards, .ready) == 3 and len(revisions) == 3 and all(revisions, .current == 1)
+    until: healthyVoters == 3 and count(guards, .ready) == 3 and budget.disruptionsAllowed == 1 and len(revisions) == 3 and all(revisions, .current == 1)
     within: 4m
 - run:
     command:
