@@ -175,6 +175,7 @@ func TestAFlippedBitCostsAtMostItsOwnMember(t *testing.T) {
 		}
 		c.stayUp(t, healthy...)
 		if damaged {
+			t.Log("it reports damage, and rejoins")
 			rejoined++
 			c.rejoin(t, h)
 		}
