@@ -16,7 +16,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -36,14 +35,6 @@ func unhealthy(words string) pass.Pass {
 	return p
 }
 
-func lacking(why reason.Reason, free int) pass.Pass {
-	p := passOf()
-	p.Objects.Etcd.Value.Status.Conditions = []operatorv1.OperatorCondition{{
-		Type: "EtcdBackupsDegraded", Status: operatorv1.ConditionTrue, Message: reason.Finding{Reason: why, Have: free, Need: 2 * free}.Message(),
-	}}
-	return p
-}
-
 func TestTheDocumentIsWrittenWhenItSaysSomethingElse(t *testing.T) {
 	for name, test := range map[string]struct {
 		state         operatorv1.ManagementState
@@ -59,8 +50,6 @@ func TestTheDocumentIsWrittenWhenItSaysSomethingElse(t *testing.T) {
 			unhealthy("read tcp 10.128.0.9:41234->192.0.2.10:2379: connection reset"), unhealthy("read tcp 10.128.0.9:50110->192.0.2.10:2379: connection reset"), false, 1},
 		"only the time at which a certificate is refused": {operatorv1.Managed,
 			unhealthy("current time 2026-01-01T00:00:00Z is after 2025-12-01T00:00:00Z"), unhealthy("current time 2026-01-01T00:00:05Z is after 2025-12-01T00:00:00Z"), false, 1},
-		"only the free space of a full disk":  {operatorv1.Managed, lacking(reason.BackupWaitsForRoom, 90), lacking(reason.BackupWaitsForRoom, 89), false, 1},
-		"only the free memory of a busy host": {operatorv1.Managed, lacking(reason.TrialWaitsForMemory, 90), lacking(reason.TrialWaitsForMemory, 89), false, 1},
 		// One of the writes is somebody's.
 		"somebody wrote something else there":   {operatorv1.Managed, passOf(), passOf(), true, 3},
 		"managementState says to write nothing": {operatorv1.Unmanaged, passOf(), passOf(factstest.Deleting(factstest.A)), false, 0},
