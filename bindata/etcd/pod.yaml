@@ -152,7 +152,6 @@ spec:
     # Root runs these binaries on the host, so no container that answers the network may write them.
     - &bin {name: bin, mountPath: /etc/kubernetes/etcd-host/bin, readOnly: true}
     - {name: manifests, mountPath: /etc/kubernetes/manifests, readOnly: true}
-    - {name: logs, mountPath: /var/log/pods, readOnly: true}
     - &data {name: data, mountPath: /var/lib/etcd}
   - name: etcd-metrics
     image: ETCD_IMAGE
@@ -223,4 +222,3 @@ spec:
   - {name: data, hostPath: {path: /var/lib/etcd, type: DirectoryOrCreate}}
   - {name: backups, hostPath: {path: /var/lib/etcd-auto-backup, type: DirectoryOrCreate}}
   - {name: backup-status, hostPath: {path: /var/lib/etcd-backup-status, type: DirectoryOrCreate}}
-  - {name: logs, hostPath: {path: /var/log/pods, type: DirectoryOrCreate}}
