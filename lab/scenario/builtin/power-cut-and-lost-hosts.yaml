@@ -15,7 +15,7 @@ steps:
 - terminate: {host: master-1}
 - terminate: {host: master-2}
 # A host tells by the time of its WAL how long it was off.
-- run: {command: [sh, -c, 'touch -d "1 hour ago" hosts/master-?/root/var/lib/etcd/member/wal/*']}
+- run: {command: [sh, -c, 'touch -d "1 hour ago" hosts/master-*/root/var/lib/etcd/member/wal/*']}
 - start: {host: master-0}
 - start: {host: master-1}
 - run:
