@@ -7,6 +7,6 @@
 //     operator is not managed, and its result becomes conditions (condition.go).
 //   - operator.go: Confirm decides again on live facts. Each writer calls it right before it writes (rule R10.2).
 //
-// No controller observes by itself, so that all of them speak about the same moment. The package judges nothing: pkg/decide
-// does. Controllers and the starter import it.
+// All controllers take members, Nodes and Machines from the same pass, so that they speak about the same moment. The package
+// judges nothing: pkg/decide does. Controllers and the starter import it.
 package pass
