@@ -1013,7 +1013,7 @@ var Entries = []Entry{
 		Unblock: "choose a backup of {other}, or add --force if the control-plane hosts still run {subject}"},
 	{Reason: EncryptionKeyInBackup, Rule: R17_6, Group: "Restores",
 		Message: "the API server on this host lacks encryption key {subject}, so it could not read the restored Secrets and ConfigMaps",
-		Unblock: "run `sudo restore-encryption-keys.sh {other}` on each control-plane host, which takes the key from the backup"},
+		Unblock: "run `sudo /usr/local/bin/restore-encryption-keys.sh {other}` on each control-plane host, which takes the key from the backup"},
 	{Reason: EncryptionKeyLost, Rule: R17_6, Group: "Restores",
 		Message: "neither the API server on this host nor the backup has encryption key {subject}, which the restored Secrets and ConfigMaps need",
 		Unblock: "put the backup's static_kuberesources_*.tar.gz beside its snapshot, or choose a newer backup; --force restores without the key"},

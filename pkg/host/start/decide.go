@@ -111,7 +111,7 @@ func Decide(s Situation) Decision {
 		return Decision{Wait, facts.HostWaitsForLaterCluster, fmt.Sprintf("%s has later data, of another cluster than %x; etcd waits for a member of that cluster; if that one has lost quorum for good, run quorum-restore.sh on %[1]s", s.Later, s.Data.Cluster)}
 	case s.List == nil && s.Data.Condition == Readable && s.Silent != "":
 		return Decision{Wait, facts.HostWaitsForSilentHosts, fmt.Sprintf("etcd was down for more than %.0f minutes, and a backup may have been restored on %s; "+
-			"etcd waits for an answer until %s. If nothing was restored there, `sudo start-etcd-now.sh` on this host starts etcd at once",
+			"etcd waits for an answer until %s. If nothing was restored there, `sudo /usr/local/bin/start-etcd-now.sh` on this host starts etcd at once",
 			doubt.Minutes(), s.Silent, s.Until.UTC().Format(time.RFC3339))}
 	case s.List == nil && s.Data.Condition == Readable:
 		return Decision{StartOnData, facts.HostStarting, "no endpoint gives a member list; etcd starts on its data"}
