@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"net/url"
 	"path/filepath"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -58,7 +59,8 @@ func (c Config) noteDamage(s *Situation, broken Data) {
 // mark records damage for all later starts, and returns errDamaged with the evidence.
 func (c Config) mark(ctx context.Context, name, evidence string) error {
 	if err := files.Replace(ctx, filepath.Join(c.DataDirectory, memberFolder, name), []byte(evidence+"\n")); err != nil {
-		return fmt.Errorf("record that %s: %w", markers[name], err)
+		// The disk may be full. The refusal holds all the same, for this process.
+		c.logger().Warn("Cannot record the damage for later starts", "error", err)
 	}
 	return fmt.Errorf("%w: %s: %s", errDamaged, markers[name], evidence)
 }
@@ -86,7 +88,13 @@ func (c Config) inspect(ctx context.Context, client *etcdclient.Client, s Situat
 		err = nil
 	}
 	log, unread := wal.Read(c.DataDirectory)
-	if evidence := lostEnd(log, applied, acknowledged); unread == nil && evidence != "" {
+	// etcd applies what others have committed before it saves that to its own WAL, so a crash can leave the database of
+	// a healthy member ahead. Only a member that is alone commits nothing that it has not saved.
+	var saved uint64
+	if c.isOnlyMember(s) {
+		saved = applied
+	}
+	if evidence := lostEnd(log, saved, acknowledged); unread == nil && evidence != "" {
 		return Checks{}, c.mark(ctx, lostEndFile, evidence)
 	}
 	if !spare {
@@ -120,8 +128,18 @@ func (c Config) inspect(ctx context.Context, client *etcdclient.Client, s Situat
 	return unverified, err
 }
 
-// lostEnd returns the evidence that a WAL has lost its end; empty if there is none. applied is the last entry in the
-// database. A leader of an earlier term proves nothing: its successor may have replaced the acknowledged entries.
+func (c Config) isOnlyMember(s Situation) bool {
+	var known Cluster
+	_ = files.ReadJSON(c.remembered(ClusterFile), &known)
+	if len(known.Endpoints) != 1 || s.List != nil {
+		return false
+	}
+	u, err := url.Parse(known.Endpoints[0])
+	return err == nil && URL(u.Hostname(), PeerPort) == s.PeerURL
+}
+
+// lostEnd returns the evidence that a WAL has lost its end; empty if there is none. applied is an entry that the database
+// has and that the WAL must have had. A leader of an earlier term proves nothing: its successor may have replaced the acknowledged entries.
 func lostEnd(log wal.Log, applied uint64, acknowledged etcdclient.Acknowledged) string {
 	beyond := func(index uint64, what string) string {
 		if index <= log.LastIndex {

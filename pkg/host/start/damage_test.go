@@ -74,3 +74,11 @@ func TestAVoterWhoseLogLostItsEndNeverVotesAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestDamageCountsAlsoIfItsMarkerCannotBeWritten(t *testing.T) {
+	// There is no member directory for it.
+	c := Config{DataDirectory: t.TempDir(), Log: t.Output()}
+	if err := c.mark(t.Context(), lostEndFile, "evidence"); !errors.Is(err, errDamaged) {
+		t.Errorf("got %v", err)
+	}
+}

@@ -111,6 +111,10 @@ func (c Config) run(ctx context.Context) error {
 			if err := c.start(ctx, client, s, d, last, probes); errors.Is(err, errDamaged) {
 				c.logger().Error("etcd does not start", "error", err)
 				broken = s.Data
+				if c.OnHold != nil {
+					c.OnHold()
+				}
+				rest(ctx)
 			} else if !errors.Is(err, errOvertaken) {
 				return err
 			}

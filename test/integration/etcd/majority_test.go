@@ -112,6 +112,27 @@ func TestAMemberWhoseWALLostItsEndDoesNotVoteWithoutAMemberList(t *testing.T) {
 	}
 }
 
+// R12.2: etcd applies entries before it saves them, so a power cut can leave a healthy follower like this.
+func TestAFollowerWhoseDatabaseIsAheadOfItsWALGivesQuorum(t *testing.T) {
+	t.Parallel()
+	c := startAsPods(t, 2)
+	h, old := c.follower(t), t.TempDir()
+	log := filepath.Join(h.data(), "member", "wal")
+	if err := os.CopyFS(old, os.DirFS(log)); err != nil {
+		t.Fatal(err)
+	}
+	c.put(t, h, 0, 10)
+	c.commit(t, h)
+	c.powerCut(t, func() {
+		if err := errors.Join(os.RemoveAll(log), os.Rename(old, log)); err != nil {
+			t.Fatal(err)
+		}
+	}, c.hosts...)
+	if count, _ := c.countAt(t, h); count != 10 {
+		t.Errorf("%d keys, want 10", count)
+	}
+}
+
 // R12.2: the database is as old as the WAL, so only the leader knows.
 func TestAMemberThatLostWhatOnlyTheLeaderKnowsDoesNotVote(t *testing.T) {
 	t.Parallel()
