@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
@@ -61,8 +62,18 @@ func (r *restoring) archiveToUndo() (start.Archive, error) {
 	return start.Archive{}, fmt.Errorf("%s has no data from before a restore: run the command on the host of the restore", r.DataDirectory)
 }
 
-// checkUndo refuses data that lacks writes which another host had.
+// checkUndo refuses data that the API server could not decrypt, or that lacks writes which another host had.
 func (r *restoring) checkUndo(context.Context) error {
+	if len(r.contents.EncryptionKeys) > 0 && !r.Force {
+		missing, _, err := missingKeys(r.contents.EncryptionKeys, r.backup, r.resources())
+		if err != nil {
+			return fmt.Errorf("check the encryption keys (--force skips that): %w", err)
+		}
+		if len(missing) > 0 {
+			return fmt.Errorf("the API server on this host lacks encryption key %s of that data: run restore-encryption-keys.sh on "+
+				"each control-plane host with the last backup from before the restore, or add --force", strings.Join(missing, ", "))
+		}
+	}
 	if r.undone.Revision <= r.contents.Revision {
 		return nil
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
 const (
@@ -249,6 +250,7 @@ func (r *restoring) publish(ctx context.Context, work string) error {
 	for _, step := range []func() error{
 		func() error { return files.WriteJSON(ctx, filepath.Join(work, start.RestoredFile), r.next) },
 		func() error { return files.WriteJSON(ctx, filepath.Join(work, start.RevisionFile), r.first) },
+		func() error { return touchWAL(work) },
 		func() error { return syncAll(work) },
 		// Commit point: after the rename, a cancellation must not report "nothing was restored".
 		func() error {
@@ -268,6 +270,16 @@ func (r *restoring) publish(ctx context.Context, work string) error {
 		}
 	}
 	return nil
+}
+
+// touchWAL dates restored data to now. The administrator may have taken minutes to confirm, and etcd's start would take
+// that for a long absence, after which it waits for the lost hosts.
+func touchWAL(directory string) error {
+	logs, err := wal.Files(directory)
+	for _, log := range logs {
+		err = errors.Join(err, os.Chtimes(log, time.Time{}, time.Now()))
+	}
+	return err
 }
 
 // finish brings published data to the disk. An error does not stop the restore.

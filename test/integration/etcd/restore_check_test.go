@@ -212,6 +212,22 @@ func TestUndoingTwiceUndoesTheUndo(t *testing.T) {
 		t.Fatal(err)
 	}
 	refuses(t, undo, "differs from the data of a majority")
+
+	c.store(t, h, "/kubernetes.io/secrets/a/b", "k8s:enc:aescbc:v1:3:sealed")
+	// The administrator takes an hour to confirm. etcd must not wait for a host that is silent after that.
+	h.learns(t, memberstart.Cluster{Endpoints: []string{h.url(clientPort)}, Former: []string{c.addHost(t).url(clientPort)}})
+	config := c.restoreOn(t, h, folder)
+	config.End = func() error { h.process.Kill(); c.startAgain(t, h); return nil }
+	config.Confirm = func(context.Context) error {
+		logs, _ := filepath.Glob(filepath.Join(h.data(), ".restore", "member", "wal", "*.wal"))
+		return os.Chtimes(logs[0], time.Time{}, time.Now().Add(-time.Hour))
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	if err := restore.Run(ctx, config); err != nil {
+		t.Fatal(err)
+	}
+	refuses(t, undo, "lacks encryption key aescbc:3")
 }
 
 // R17.2: otherwise the restored host would wait for the other one's later data.
