@@ -57,6 +57,7 @@ type revisionNode struct {
 	voter *facts.HostedMember
 }
 
+// readNodes collects what is known of each node that takes revisions (rule R8).
 func (p *draft) readNodes() {
 	for _, s := range p.NodeStatuses {
 		n := revisionNode{NodeStatus: s, node: p.Node(s.Node)}
@@ -89,6 +90,7 @@ func (n *revisionNode) lostManifest() bool {
 		(n.hostsVoter.Fails() || n.hostsVoter.Holds() && n.voter.Health == facts.Unhealthy)
 }
 
+// isReady: the node is known to be there, and its kubelet works (rule R13.4).
 func (n *revisionNode) isReady() bool {
 	return n.node != nil && n.node.Present.Holds() && n.node.Ready.Holds()
 }
