@@ -168,6 +168,9 @@ func TestAFlippedBitCostsAtMostItsOwnMember(t *testing.T) {
 			c.powerCut(t, flipBit, h, healthy[0], healthy[1])
 		} else {
 			flipBit()
+			// If it was the leader, the others have quorum only after an election. Before that, its start is like one
+			// after a power cut.
+			c.stayUp(t, healthy...)
 		}
 		damaged, wrong := c.settles(t, h, healthy[0])
 		if wrong && !cut {
