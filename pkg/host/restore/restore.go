@@ -273,7 +273,8 @@ func (r *restoring) publish(ctx context.Context, work string) error {
 }
 
 // touchWAL dates restored data to now. The administrator may have taken minutes to confirm, and etcd's start would take
-// that for a long absence, after which it waits for the lost hosts.
+// that for a long absence, after which it waits for the lost hosts. It takes the wall clock and not Config.Now,
+// because another process compares this time with those that the kernel gives to files.
 func touchWAL(directory string) error {
 	logs, err := wal.Files(directory)
 	for _, log := range logs {

@@ -59,3 +59,13 @@ func TestAHostWithoutRoomBesideOldDataWaits(t *testing.T) {
 		}
 	}
 }
+
+// R17.7
+func TestTheDataFromBeforeARestoreIsNeverSuperseded(t *testing.T) {
+	s := Situation{Data: Data{Condition: Readable, Cluster: 1}, List: &etcdclient.MemberList{ClusterID: 1}}
+	for _, restore := range []bool{false, true} {
+		if got := Superseded(Archive{Cluster: 1, Restore: restore}, s); got == restore {
+			t.Errorf("made by a restore: %t; may be deleted: %t", restore, got)
+		}
+	}
+}
