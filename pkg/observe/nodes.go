@@ -68,6 +68,7 @@ func (c *conversion) convertNode(from *corev1.Node) facts.Node {
 		Present:      facts.True,
 		ControlPlane: IsControlPlaneNode(from.Labels),
 		Cordoned:     from.Spec.Unschedulable,
+		Hold:         c.hold(facts.NodeName(from.Name), from.Annotations),
 		Deleting:     from.DeletionTimestamp != nil,
 		Ready:        nodeReady(from),
 		Etcd:         c.etcdPod(from.Name),

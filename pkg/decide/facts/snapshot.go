@@ -65,6 +65,8 @@ type Snapshot struct {
 	// UnsafeNonHA says whether useUnsupportedUnsafeNonHANonProductionUnstableEtcd is set in
 	// spec.unsupportedConfigOverrides.
 	UnsafeNonHA bool
+	// Hold is the administrator's hold on the etcd resource. Decisions ask View.HoldOn.
+	Hold Hold `json:",omitzero"`
 
 	// EndpointsKnown is true when ConfigMap etcd-endpoints in openshift-etcd was read and every value is an IP.
 	EndpointsKnown Fact
@@ -238,6 +240,8 @@ type Node struct {
 	Ready Fact
 	// Cordoned: spec.unschedulable.
 	Cordoned bool
+	// Hold is the administrator's hold on this Node. Decisions ask View.HoldOn.
+	Hold Hold `json:",omitzero"`
 	// Deleting: metadata.deletionTimestamp is set.
 	Deleting bool
 	// Addresses are the InternalIPs of status.addresses, in their order and in canonical form.
