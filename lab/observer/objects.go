@@ -41,73 +41,85 @@ var (
 // become a load of its own, and needs no quorum.
 var fromCache = metav1.ListOptions{ResourceVersion: "0"}
 
-// askObjects reads all objects; f is only good if there is no error.
-func (o *Observer) askObjects(ctx context.Context, f *facts.Facts) error {
-	client, dynamic := o.settings.Client, o.settings.Dynamic
-	var machines, sets, etcd, operator *unstructured.UnstructuredList
-	var nodes *corev1.NodeList
-	var guards *corev1.PodList
-	var budgets *policyv1.PodDisruptionBudgetList
-	var endpoints, config *corev1.ConfigMapList
+// watched holds what is followed with watches. Listing it all twice a second took a quarter of a lab's processor time.
+type watched struct {
+	machines, sets, etcd, operator followed[unstructured.Unstructured]
+	nodes                          followed[corev1.Node]
+	guards                         followed[corev1.Pod]
+	budgets                        followed[policyv1.PodDisruptionBudget]
+	endpoints                      followed[corev1.ConfigMap]
+}
+
+// askObjects reads all objects; f is only good if there is no error. The watches last as long as life.
+func (o *Observer) askObjects(life context.Context, f *facts.Facts) error {
+	ctx, cancel := context.WithTimeout(life, objectsTimeout)
+	defer cancel()
+	client, dynamic, w, all := o.settings.Client, o.settings.Dynamic, &o.watched, metav1.ListOptions{}
+	// This one request shows that the API server answers, on the connection of the watches.
+	config, err := client.CoreV1().ConfigMaps("kube-system").List(ctx, metav1.ListOptions{ResourceVersion: "0", FieldSelector: "metadata.name=cluster-config-v1"})
+	if err != nil {
+		return fmt.Errorf("look at objects: %w", err)
+	}
+	var machines, sets, etcd, operator []unstructured.Unstructured
+	var nodes []corev1.Node
+	var guards []corev1.Pod
+	var budgets []policyv1.PodDisruptionBudget
+	var endpoints []corev1.ConfigMap
 	group, ctx := errgroup.WithContext(ctx)
 	group.Go(func() (err error) {
-		machines, err = dynamic.Resource(Machines).Namespace(machineNamespace).List(ctx, fromCache)
+		machines, err = read(ctx, life, &w.machines, dynamic.Resource(Machines).Namespace(machineNamespace), all)
 		return err
 	})
 	group.Go(func() (err error) {
-		sets, err = dynamic.Resource(machineSets).Namespace(machineNamespace).List(ctx, fromCache)
+		sets, err = read(ctx, life, &w.sets, dynamic.Resource(machineSets).Namespace(machineNamespace), all)
 		if apierrors.IsNotFound(err) {
-			sets, err = &unstructured.UnstructuredList{}, nil
+			return nil
 		}
 		return err
 	})
 	group.Go(func() (err error) {
-		etcd, err = dynamic.Resource(etcds).List(ctx, fromCache)
+		etcd, err = read(ctx, life, &w.etcd, dynamic.Resource(etcds), all)
 		return err
 	})
 	group.Go(func() (err error) {
-		operator, err = dynamic.Resource(operators).List(ctx, fromCache)
+		operator, err = read(ctx, life, &w.operator, dynamic.Resource(operators), all)
 		return err
 	})
 	group.Go(func() (err error) {
-		nodes, err = client.CoreV1().Nodes().List(ctx, fromCache)
+		nodes, err = read(ctx, life, &w.nodes, client.CoreV1().Nodes(), all)
 		return err
 	})
 	group.Go(func() (err error) {
-		guards, err = client.CoreV1().Pods(etcdNamespace).List(ctx, metav1.ListOptions{ResourceVersion: "0", LabelSelector: "app=guard"})
+		guards, err = read(ctx, life, &w.guards, client.CoreV1().Pods(etcdNamespace), metav1.ListOptions{LabelSelector: "app=guard"})
 		return err
 	})
 	group.Go(func() (err error) {
-		budgets, err = client.PolicyV1().PodDisruptionBudgets(etcdNamespace).List(ctx, fromCache)
+		budgets, err = read(ctx, life, &w.budgets, client.PolicyV1().PodDisruptionBudgets(etcdNamespace), all)
 		return err
 	})
 	group.Go(func() (err error) {
-		endpoints, err = client.CoreV1().ConfigMaps(etcdNamespace).List(ctx, metav1.ListOptions{ResourceVersion: "0", FieldSelector: "metadata.name=etcd-endpoints"})
-		return err
-	})
-	group.Go(func() (err error) {
-		config, err = client.CoreV1().ConfigMaps("kube-system").List(ctx, metav1.ListOptions{ResourceVersion: "0", FieldSelector: "metadata.name=cluster-config-v1"})
+		endpoints, err = read(ctx, life, &w.endpoints, client.CoreV1().ConfigMaps(etcdNamespace), metav1.ListOptions{FieldSelector: "metadata.name=etcd-endpoints"})
 		return err
 	})
 	if err := group.Wait(); err != nil {
 		return fmt.Errorf("look at objects: %w", err)
 	}
-	for _, item := range machines.Items {
+	for _, item := range machines {
 		f.Machines = append(f.Machines, machineOf(item))
 	}
-	for _, node := range nodes.Items {
+	for _, node := range nodes {
 		f.Nodes = append(f.Nodes, nodeOf(node))
 	}
-	for _, pod := range guards.Items {
+	for _, pod := range guards {
 		f.Guards = append(f.Guards, guardOf(pod))
 	}
-	f.Budget = budgetOf(budgets.Items)
-	for _, config := range endpoints.Items {
+	f.Budget = budgetOf(budgets)
+	for _, config := range endpoints {
 		f.Endpoints = slices.Sorted(maps.Values(config.Data))
 	}
-	f.EtcdConditions, f.OperatorConditions = conditionsOf(etcd.Items, "cluster"), conditionsOf(operator.Items, "etcd")
-	f.Revision, f.Revisions = revisionsOf(etcd.Items)
-	f.Desired = desired(config.Items, sets.Items)
+	f.EtcdConditions, f.OperatorConditions = conditionsOf(etcd, "cluster"), conditionsOf(operator, "etcd")
+	f.Revision, f.Revisions = revisionsOf(etcd)
+	f.Desired = desired(config.Items, sets)
 	return nil
 }
 

@@ -44,6 +44,7 @@ type Settings struct {
 type Observer struct {
 	settings  Settings
 	addresses []string
+	watched   watched
 
 	mu       sync.Mutex
 	reported map[string]bool
@@ -139,8 +140,6 @@ func (o *Observer) readObjects(ctx context.Context) {
 
 // readObjectsOnce keeps a reading unless there is a newer one.
 func (o *Observer) readObjectsOnce(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, objectsTimeout)
-	defer cancel()
 	fresh := facts.Facts{ObjectsAt: o.settings.Now()}
 	err := o.askObjects(ctx, &fresh)
 	o.mu.Lock()

@@ -45,7 +45,7 @@ func (p *Plane) exchangeAPIServer(ctx context.Context) error {
 		name:        "kube-apiserver",
 		program:     "kubernetes",
 		arguments:   apiserver.Arguments(p.files, p.networks()[0].Addr(), port, p.services(), p.apiEtcd, p.apiServerFolder()),
-		environment: []string{"GOGC=50"},
+		environment: []string{"GOGC=200"},
 	}, make(chan error, 1)
 	starting, giveUp := context.WithCancelCause(ctx)
 	defer giveUp(nil)
