@@ -108,7 +108,12 @@ func (w *disasterWalker) history(moves int) {
 	for ; moves > 0 && w.left > 0; moves, w.left = moves-1, w.left-1 {
 		w.moved++
 		pick(w.random, kinds)()
-		w.finish()
+		w.closeAll(func(*open) bool { return true })
+		// The newest sample may be from before the move, when all was whole too.
+		for _, name := range w.gone {
+			w.step("wait: {until: 'not machine(%q).exists', within: 6m}", name)
+		}
+		w.settle()
 	}
 }
 
