@@ -47,7 +47,8 @@ func processes(proc string) []facts.Process {
 		folder := filepath.Dir(path)
 		program, _, _ := bytes.Cut(line, []byte{0})
 		name := ""
-		if filepath.Base(string(program)) == "etcd" {
+		// A learner that catches up on private ports exits before it votes.
+		if filepath.Base(string(program)) == "etcd" && !bytes.Contains(line, []byte("--listen-client-urls=https://127.")) {
 			name = memberIn(folder)
 		}
 		if name == "" {

@@ -21,6 +21,7 @@ func TestEachEtcdIsFoundWithItsMemberAndItsStart(t *testing.T) {
 		"12":   {"etcd\x00", "ETCD_NAME=d\x00", "12 (etcd) S 1"},
 		"14":   {"etcd\x00", "ETCD_NAME=try\x00ETCD_ADVERTISE_CLIENT_URLS=https://127.0.0.1:4711\x00", "14 (etcd)" + rest + "1 1 2"},
 		"15":   {"etcd\x00", "ETCD_NAME=a\x00ETCD_ADVERTISE_CLIENT_URLS=https://127.0.0.2:2379\x00", "15 (etcd)" + rest + "1 1 2"},
+		"16":   {"etcd\x00--listen-client-urls=https://127.0.0.1:4711\x00", "ETCD_NAME=b\x00", "16 (etcd)" + rest + "1 1 2"},
 		"13":   {"", "", "13 (kworker)" + rest + "1 1 2"},
 		"self": {"etcd\x00", "ETCD_NAME=e\x00", "14 (etcd)" + rest + "1 1 2"},
 	} {
