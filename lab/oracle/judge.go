@@ -24,7 +24,8 @@ type judge struct {
 	// restored: the recording begins with a restore, after which nobody knows what keys hold until they are read.
 	restored bool
 	// late are passes of processes whose turn was over, by their index.
-	late map[int]bool
+	late    map[int]bool
+	outages []outage
 }
 
 // Judge judges a recording.
@@ -33,7 +34,7 @@ func Judge(recording history.Recording) Verdict {
 	recording, restored := sinceRestore(recording)
 	j := &judge{Recording: recording, restored: restored, samples: map[bool][]facts.Facts{}}
 	j.oneCluster(all)
-	j.late = j.findLate()
+	j.late, j.outages = j.findLate(), j.findOutages()
 	j.recorded()
 	j.played()
 	j.load()

@@ -57,7 +57,7 @@ func (j *judge) conditionsExist() {
 	var faults []fault
 	switch {
 	case len(missing) == 0:
-	case ran < conditionsDue || !j.ended() || j.End.Stopped != "" || j.unled(last.At):
+	case ran < conditionsDue || !j.ended() || j.End.Stopped != "" || j.unled(last.At) || j.readOnly(last.At):
 		evidence += "; the others were not due yet"
 	default:
 		faults = append(faults, faultAt(times(last.At), "%s missing at %s", strings.Join(missing, ", "), seconds(last.At)))

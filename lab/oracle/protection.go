@@ -93,7 +93,7 @@ func (j *judge) guards() {
 		if f.Budget.Current {
 			allowed = f.Budget.DisruptionsAllowed
 		}
-		if bear.observe("", f.At, allowed > 0 && healthy-allowed < facts.Quorum(voters)) {
+		if bear.observe("", f.At, allowed > 0 && healthy-allowed < facts.Quorum(voters) && !j.readOnly(f.At)) {
 			unbearable = append(unbearable, faultAt(times(f.At), "at %s it has allowed %d for %s, with %d healthy of %d voters", seconds(f.At), allowed, readinessGrace, healthy, voters))
 		}
 		least := leastAvailable(f)

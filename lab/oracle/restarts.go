@@ -22,6 +22,8 @@ type restart struct {
 	sample facts.Facts
 	// since is when members were last seen before that.
 	since time.Duration
+	// ran is when the process before was last seen.
+	ran time.Duration
 }
 
 func (r restart) String() string { return r.voter.Name + " at " + seconds(r.sample.At) }
@@ -29,6 +31,7 @@ func (r restart) String() string { return r.voter.Name + " at " + seconds(r.samp
 // findRestarts counts the processes of etcd as well.
 func (j *judge) findRestarts() (restarts []restart, processes int) {
 	running, seen := map[string]facts.Process{}, map[facts.Process]bool{}
+	ran := map[string]time.Duration{}
 	var since time.Duration
 	for _, f := range j.fresh(false) {
 		for _, m := range f.Members {
@@ -38,8 +41,9 @@ func (j *judge) findRestarts() (restarts []restart, processes int) {
 			}
 			seen[now], running[m.Name] = true, now
 			if before.PID != 0 && before != now && m.Voter {
-				restarts = append(restarts, restart{m, f, since})
+				restarts = append(restarts, restart{m, f, since, ran[m.Name]})
 			}
+			ran[m.Name] = f.At
 		}
 		since = f.At
 	}
@@ -63,7 +67,7 @@ func (j *judge) restarts() {
 	for _, r := range all {
 		voters, healthy := r.sample.Voters()
 		switch others := j.othersAlive(r); {
-		case j.touched(r.voter.Name, r.sample.At):
+		case j.touched(r.voter.Name, r.sample.At), j.touched(r.voter.Name, r.ran+longestGap):
 			excused++
 		case done[r.voter.Name] >= r.sample.Revision-j.firstRevision():
 			unasked = append(unasked, faultAt(times(r.sample.At), "%s, with %d healthy of %d voters", r, healthy, voters))
