@@ -67,16 +67,25 @@ func (e *Etcd) Restore(ctx context.Context, reaper *process.Reaper, program stri
 	return nil
 }
 
-// makeSnapshot makes a database without keys. It has the one bucket that etcdutl takes
-// for granted.
+// makeSnapshot makes a database without keys. It has the one bucket that etcdutl takes for granted, and a cluster version.
+//
+// Without that, members that start together may agree on version 3.0 first, which a cluster that begins with one member
+// never does. etcd 3.6 takes that entry for a downgrade when it replays its WAL, and saves a snapshot with the present
+// members but the Raft configuration of that time. After its next restart it counts on voters that were removed since.
 func makeSnapshot(path string) error {
 	database, err := bbolt.Open(path, 0o600, nil)
 	if err != nil {
 		return fmt.Errorf("make an empty database: %w", err)
 	}
 	err = database.Update(func(tx *bbolt.Tx) error {
-		_, err := tx.CreateBucket([]byte("meta"))
-		return err
+		if _, err := tx.CreateBucket([]byte("meta")); err != nil {
+			return err
+		}
+		cluster, err := tx.CreateBucket([]byte("cluster"))
+		if err != nil {
+			return err
+		}
+		return cluster.Put([]byte("clusterVersion"), []byte("3.6.0"))
 	})
 	if err := errors.Join(err, database.Close()); err != nil {
 		return fmt.Errorf("make an empty database: %w", err)
