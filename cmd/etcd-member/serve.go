@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/record"
@@ -42,6 +43,11 @@ func healthCommand() *cobra.Command {
 			c.Files["/disabled"] = filepath.Join(r.HostFolder, start.DisabledFile)
 			c.Handlers = map[string]http.Handler{serve.StatusPath: &serve.Status{
 				Local: localHTTP, DataDirectory: r.DataDirectory, Disabled: func() bool { return start.IsDisabled(r.HostFolder) },
+				Data: func() (uint64, facts.MemberID) {
+					// Data that cannot be read is nobody's.
+					data, _ := start.ReadData(r.DataDirectory)
+					return data.Cluster, data.Member
+				},
 			}}
 			go func() {
 				if err := record.Programs(command.Context(), r.HostFolder); err != nil {

@@ -67,8 +67,8 @@ func movedAddresses(c *cluster) []Finding {
 		f := Finding{
 			Code: "AddressMoved", Severity: Critical, Members: []string{m.name},
 			Evidence: []Citation{c.cite(SourceMemberList, "%s has the peer URL %s", m.name, m.PeerURLs[0])},
-			Remedy: "delete nothing. Give the host its address back, or point the member at its Node's own address with `etcdctl member update " +
-				hex(m.ID) + " --peer-urls=https://ADDRESS:2380`",
+			Remedy: "delete nothing. With quorum the operator updates the peer URL; see docs/replace-machine.md#new-address. " +
+				"To do it by hand, run `etcdctl member update " + hex(m.ID) + " --peer-urls=https://ADDRESS:2380`",
 		}
 		switch {
 		case node == nil && len(owners) == 0:

@@ -419,6 +419,9 @@ func (b *builder) members() []Member {
 		if m.NoSpace.Holds() {
 			row.Alarms = append(row.Alarms, "NOSPACE")
 		}
+		if row.Error == "" && m.Unreachable {
+			row.Error = Text("its address has changed to " + m.MovedTo.String() + ", and its peers have the old one")
+		}
 		if row.Error == "" && m.Health == facts.Healthy && m.Corrupt == facts.Unknown {
 			row.Error = "it answers, but its alarms are not known"
 		}

@@ -285,7 +285,7 @@ func (b *builder) ofGuard(f reason.Finding) string {
 
 // mayComeFirst says which changes that would come before the chosen one are refused only because something was not read.
 func (b *builder) mayComeFirst() []string {
-	order := map[string]int{"RemoveMember": 0, "PromoteLearner": 1, "AddLearner": 2}
+	order := map[string]int{"UpdatePeerURL": -1, "RemoveMember": 0, "PromoteLearner": 1, "AddLearner": 2}
 	first := []string{}
 	chosen, changes := order[string(b.Membership.Action)]
 	for _, r := range b.Membership.Refused {
@@ -307,6 +307,11 @@ func (b *builder) quorumHeld() Quorum {
 	healthy, need, unasked, work := v.HealthyVoters, facts.Quorum(v.Voters), 0, ""
 	for _, m := range v.SortedMembers {
 		if m.Learner || m.IsHealthy() {
+			continue
+		}
+		if m.Unreachable && m.Health == facts.Healthy && m.Corrupt.Fails() {
+			// It has moved, and still votes over the connections that it has opened itself.
+			healthy++
 			continue
 		}
 		if m.CountsAs() == facts.HealthUnknown && !b.probes[m.ID].Served.Fails() {

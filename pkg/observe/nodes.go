@@ -125,6 +125,7 @@ func (c *conversion) etcdPod(node string) facts.EtcdPod {
 	if revision, err := strconv.Atoi(pods.Items[i].Labels[revisionLabel]); err == nil && revision > 0 {
 		pod.Revision = revision
 	}
+	pod.DataOf = c.Etcd.Hosts[facts.NodeName(node)].Status.DataOf(c.s.ClusterID)
 	for _, status := range pods.Items[i].Status.ContainerStatuses {
 		if status.Name == etcdContainer {
 			if status.State != (corev1.ContainerState{}) {

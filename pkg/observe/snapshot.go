@@ -38,6 +38,7 @@ func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	c.convertMembers()
 	c.convertAlarms()
 	c.convertNodes()
+	c.convertMoves()
 	c.claimAddresses()
 	c.convertDefragmenting()
 	c.convertDisks()

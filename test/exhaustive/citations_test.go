@@ -20,6 +20,9 @@ const vocabulary = "../../pkg/decide/reason/table.go"
 var neverCited = map[string]string{
 	"FactsContradict": "a world has no object twice, since each host has one of everything; the tables of the cores test it",
 
+	"UpdatingPeerURL": "no host of these worlds reports its data; pkg/decide/membership enumerates changes of address",
+	"PeerURLInUse":    "no host of these worlds reports its data; pkg/decide/membership enumerates changes of address",
+
 	"AlarmOfRemovedMember":   "a world has only alarms of its members; the tables of pkg/decide test it",
 	"MemberOfAnotherCluster": "a world has one cluster; the tables of pkg/decide test it",
 

@@ -18,6 +18,14 @@ func PeerURL(addr netip.Addr) string {
 	return "https://" + netip.AddrPortFrom(addr.WithZone("").Unmap(), PeerPort).String()
 }
 
+// ProvisionalPeerURL is PeerURL with a leading zero in the port. etcd refuses a peer URL that another member has, but
+// compares only the text. So members that swap addresses can be reached at this one until the other is free (rule R5.5).
+func ProvisionalPeerURL(addr netip.Addr) string {
+	url := PeerURL(addr)
+	port := strings.LastIndexByte(url, ':') + 1
+	return url[:port] + "0" + url[port:]
+}
+
 // ParsePeerURL returns the address in a peer URL of etcd's member list, in canonical form: IPv4-mapped IPv6 is IPv4
 // (rule R3). It takes what etcd itself takes as a peer URL (http or https, a port, nothing behind it), and of those the
 // ones that name their host by the IP address of one host. Anything else is an *InputError about object, a phrase such
@@ -127,7 +135,7 @@ func PeerAddresses(label string, urls []string) ([]netip.Addr, error) {
 // PeerAddressOfFamily returns the one of a Node's addresses that an etcd member on it uses: the first of the family of
 // serviceNetworks[0], where serviceNetworks is status.serviceNetwork of Network cluster in CIDR notation (rule R11). It
 // is invalid, without an error, when the Node has no address of that family. If the family is unknown, the error is an *InputError:
-// an address of the wrong family would stay in a peer URL for good (rule R5.5).
+// an address of the wrong family must not get into a peer URL (rule R11).
 func PeerAddressOfFamily(addresses []netip.Addr, serviceNetworks []string) (netip.Addr, error) {
 	want, err := isIPv4Network(serviceNetworks)
 	if err != nil {

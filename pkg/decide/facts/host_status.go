@@ -23,6 +23,9 @@ type HostStatus struct {
 	Code HostCode `json:"code,omitempty"`
 	// Member is the hexadecimal ID of the member whose data is lost or damaged.
 	Member string `json:"member,omitempty"`
+	// DataCluster and DataMember are the hexadecimal IDs in the WAL on this host; empty if there is none.
+	DataCluster string `json:"dataCluster,omitempty"`
+	DataMember  string `json:"dataMember,omitempty"`
 	// Message is for people.
 	Message string `json:"message,omitempty"`
 	// FreeBytes is the free space on the file system of the data directory; nil if it is not known.
@@ -49,6 +52,15 @@ func (s HostStatus) LostData() (m MemberID, damaged bool) {
 		return 0, false
 	}
 	return MemberID(id), s.Code == HostDataDamaged
+}
+
+// DataOf returns the member of a cluster whose data the host has; 0 for none.
+func (s HostStatus) DataOf(cluster uint64) MemberID {
+	id, err := strconv.ParseUint(s.DataMember, 16, 64)
+	if err != nil || s.DataCluster != strconv.FormatUint(cluster, 16) {
+		return 0
+	}
+	return MemberID(id)
 }
 
 // TerminationMessage has two lines: the message, which people and older operators read, and the other fields as JSON.

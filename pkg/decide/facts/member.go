@@ -32,12 +32,12 @@ func StartedRole(learner, leader bool) Role {
 
 // CountsAs returns the member's health as decisions count it and reports say it: an answer alone is not enough. A member with
 // alarm CORRUPT is unhealthy, and one whose alarms are not known may be (rule R10.1). A member that has not started has no
-// endpoint of its own to answer.
+// endpoint of its own to answer. One that its peers cannot reach is unhealthy (rule R5.5).
 func (m *Member) CountsAs() Health {
 	switch {
 	case !m.Started:
 		return HealthUnknown
-	case m.Health == Unhealthy || m.Corrupt.Holds() || m.OtherCluster != 0:
+	case m.Health == Unhealthy || m.Corrupt.Holds() || m.OtherCluster != 0 || m.Unreachable:
 		return Unhealthy
 	case m.Health == Healthy && m.Corrupt.Fails():
 		return Healthy

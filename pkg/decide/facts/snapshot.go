@@ -140,6 +140,11 @@ type Member struct {
 	// PeerAddresses are the canonical addresses of PeerURLs, in their order. It is empty when any of them could not be
 	// read (see ParsePeerURL): such a member is owned by nobody knows whom.
 	PeerAddresses []netip.Addr
+	// MovedTo is the address in the member's client URL, if the Node of its name has that one and none of its peer
+	// addresses: the member has started at another address than its peers know (rule R5.5).
+	MovedTo netip.Addr `json:",omitzero"`
+	// Unreachable: it has moved, and has peers. It may still answer, over connections that it has opened itself.
+	Unreachable bool `json:",omitempty"`
 	// Started: the member has published client URLs.
 	Started bool
 	// Learner: the member does not vote, as far as the list says.
@@ -269,6 +274,8 @@ type EtcdPod struct {
 	// DataDamaged: there are some, and nobody can read them.
 	LostData    MemberID
 	DataDamaged bool
+	// DataOf is the member of this cluster whose data the host reports to have; 0 if it has none, or has not answered.
+	DataOf MemberID `json:",omitempty"`
 	// Cause is why etcd does not run, as the host says; empty if it says nothing. CauseMessage has its words, for reports.
 	Cause        HostCode `json:",omitempty"`
 	CauseMessage string   `json:",omitempty"`

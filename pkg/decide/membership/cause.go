@@ -44,7 +44,7 @@ func Cause(v *facts.View, node *facts.Node) reason.Finding {
 	return reason.Finding{Reason: why, Subject: string(node.Name), Other: node.Etcd.CauseMessage}
 }
 
-// WithCause corrects a finding about a member that is down, if its host says why. The usual remedies assume that the host may be
+// WithCause corrects a finding about a member that is down, if its host says why or has moved. The usual remedies assume that the host may be
 // lost, and advise deleting its Machine.
 func WithCause(v *facts.View, f reason.Finding) reason.Finding {
 	down := f.Subject
@@ -57,12 +57,17 @@ func WithCause(v *facts.View, f reason.Finding) reason.Finding {
 		return f
 	}
 	i := slices.IndexFunc(v.SortedMembers, func(m *facts.HostedMember) bool {
-		return m.Node != nil && m.Node.Etcd.Cause != "" && m.Label() == down
+		return m.Label() == down && (m.Node != nil && m.Node.Etcd.Cause != "" || movedNode(v, m) != nil)
 	})
 	if i < 0 {
 		return f
 	}
-	switch cause := Cause(v, v.SortedMembers[i].Node); {
+	m := v.SortedMembers[i]
+	cause := Cause(v, m.Node)
+	if cause.Reason == "" && movedNode(v, m) != nil && !m.Leaves() {
+		cause = addressChanged(m)
+	}
+	switch {
 	case cause.Reason == "":
 	case f.Reason == reason.MachineNotDeleting, f.Reason == reason.NodeOfLostMemberRemains:
 		// These say no more than that the member is down.

@@ -14,6 +14,7 @@ import (
 //
 //	R10.1, R2.2, R11  Nothing is done while the member list, the Machines, the Nodes or the topology are not known, or an
 //	                  etcd outside the cluster is in charge.
+//	R5.5 update       the peer URL of a member whose host has a new address.
 //	R6  remove        dead (R6.1), orphan (R6.4), learner without a future (R6.5), replaced (R6.2, R6.3); R6.6 orders them.
 //	R5.2 promote      the first learner, by name, that keeps every condition.
 //	R5.1 add          the first node, by name, that keeps every condition.
@@ -72,11 +73,13 @@ func about(m *facts.HostedMember, why reason.Reason) reason.Finding {
 
 func (p *draft) decide() Decision {
 	if why := p.cannotJudge(); why.Reason != "" {
+		p.warnOfStaleEndpoints()
 		return Decision{Action: Wait, Finding: why, Endpoints: Endpoints{Stay: why.Reason != reason.ExternalEtcdInCharge && p.endpointsLackOne()}}
 	}
 	p.warnOfAlarms()
 	p.warnOfCluster()
 	p.warnOfCauses()
+	p.considerAddresses()
 	p.considerRemovals()
 	p.considerPromotions()
 	p.considerAdds()
@@ -187,9 +190,11 @@ func compareCandidates(a, b candidate) int {
 	)
 }
 
-// rank orders kinds of change: remove before promote before add (rule R6).
+// rank orders kinds of change: update before remove before promote before add (rule R6).
 func rank(a Action) int {
 	switch a {
+	case UpdatePeerURL:
+		return -1
 	case RemoveMember:
 		return 0
 	case PromoteLearner:

@@ -14,6 +14,7 @@ const (
 	AddLearner     Action = "AddLearner"
 	PromoteLearner Action = "PromoteLearner"
 	RemoveMember   Action = "RemoveMember"
+	UpdatePeerURL  Action = "UpdatePeerURL"
 )
 
 // Target says what an action is about. Fields that do not apply, or are not known, are zero.
@@ -28,7 +29,7 @@ type Target struct {
 type Decision struct {
 	Action Action
 	Target
-	// PeerURL is the peer URL to add, for AddLearner.
+	// PeerURL is the peer URL to add or to set, for AddLearner and UpdatePeerURL.
 	PeerURL string
 	// MoveLeaderTo is the voter that leadership is to be moved to before the removal (rule R6.7); 0 when the subject
 	// does not lead, or nobody qualifies.

@@ -21,6 +21,8 @@ const (
 func (p *draft) considerRemovals() {
 	for _, m := range p.SortedMembers {
 		switch {
+		case p.isUpdated(m.Name):
+			// It is judged once its peers can reach it.
 		case m.OtherCluster != 0:
 			p.refuseAndWarn(m, ofAnotherCluster(m, p.ClusterID))
 		case m.Name == facts.BootstrapMember:
@@ -186,6 +188,8 @@ func mustBeUnhealthy(m *facts.HostedMember) reason.Finding {
 	switch {
 	case m.Health == facts.Unhealthy:
 		return reason.Finding{}
+	case m.Unreachable:
+		return addressChanged(m)
 	case m.CountsAs() == facts.Unhealthy:
 		return about(m, reason.MemberCorrupt)
 	}

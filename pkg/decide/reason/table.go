@@ -97,6 +97,7 @@ const (
 	MembershipAsExpected             Reason = "MembershipAsExpected"
 	WaitingForNode                   Reason = "WaitingForNode"
 	AddingLearner                    Reason = "AddingLearner"
+	UpdatingPeerURL                  Reason = "UpdatingPeerURL"
 	PromotingLearner                 Reason = "PromotingLearner"
 	RemovingDeadMember               Reason = "RemovingDeadMember"
 	RemovingReplacedMember           Reason = "RemovingReplacedMember"
@@ -154,6 +155,7 @@ const (
 	NodeDeleting               Reason = "NodeDeleting"
 	NodeHasNoAddress           Reason = "NodeHasNoAddress"
 	MemberAddressChanged       Reason = "MemberAddressChanged"
+	PeerURLInUse               Reason = "PeerURLInUse"
 	WaitingForGuard            Reason = "WaitingForGuard"
 	AppliedIndexUnknown        Reason = "AppliedIndexUnknown"
 	WaitingForLearnerToCatchUp Reason = "WaitingForLearnerToCatchUp"
@@ -455,6 +457,9 @@ var Entries = []Entry{
 	{Reason: AddingLearner, Rule: R5_1, Group: "Membership: what is done",
 		Message: "node {subject} is being added as a learner",
 		Unblock: Nothing},
+	{Reason: UpdatingPeerURL, Rule: R5_5, Group: "Membership: what is done",
+		Message: "the address of {subject} has changed, and its peer URL is being updated to {other}",
+		Unblock: Nothing},
 	{Reason: PromotingLearner, Rule: R5_2, Group: "Membership: what is done",
 		Message: "learner {subject} is being promoted, which makes {have} voters",
 		Unblock: Nothing},
@@ -629,10 +634,15 @@ var Entries = []Entry{
 		Message: "node {subject} has no InternalIP in the cluster's address family",
 		Unblock: "check the node IP of its kubelet; `oc describe node {subject}` shows the addresses", DegradedAfter: AtOnce},
 	{Reason: MemberAddressChanged, Rule: R5_5, Group: "Membership: promotions and adds that wait",
-		Message:    "member {other} belongs to node {subject}, but its peer URLs match none of the node's addresses",
-		Unblock:    "give the node its old address back, or follow docs/replace-machine.md#new-address",
-		LastResort: "to re-add the member with the new address, {destroy}",
+		Message: "the address of node {subject} has changed: the peer URLs of member {other} match none of its addresses",
+		Unblock: "the operator updates the peer URL once the host has certificates for its new address; if that takes " +
+			"more than 5 minutes, follow docs/replace-machine.md#new-address",
+		LastResort: "if it is a different host, without the member's data, {destroy}",
 		Destroys:   LosesMember, DestroysOther: true, DegradedAfter: AtOnce},
+	{Reason: PeerURLInUse, Rule: R5_5, Group: "Membership: promotions and adds that wait",
+		Message:       "the address of {subject} has changed to one that is still in the peer URL of member {other}",
+		Unblock:       "start the host of {other} at its own new address, or give {subject} an address that no member has",
+		DegradedAfter: 5 * time.Minute},
 	{Reason: WaitingForGuard, Rule: R5_2, Group: "Membership: promotions and adds that wait",
 		Message: "learner {subject} is waiting for its guard pod on node {other} to become ready",
 		Unblock: "check `oc describe pod -n openshift-etcd etcd-guard-{other}`", DegradedAfter: 10 * time.Minute},

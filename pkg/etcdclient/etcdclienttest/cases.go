@@ -35,6 +35,7 @@ var cases = []contractCase{
 	{name: "a learner does not serve the member list", run: learnerEndpoint},
 	{name: "one learner too many", spec: Options{MaxLearners: 1}, run: tooManyLearners},
 	{name: "a peer URL is used once and is an address of a host", run: peerURLs},
+	{name: "a peer URL is updated, but not to that of another member", run: updatedPeerURL},
 	{name: "a member that does not exist and one that votes already", run: wrongSubjects},
 	{name: "a removal that breaks quorum is refused and that of the dead voter is not", run: removalBreakingQuorum},
 	{name: "a change is asked of another started voter than its subject", run: misdirected},
@@ -353,6 +354,26 @@ func peerURLs(s *suite) {
 	}
 	s.wantNothingSent()
 	s.wantSame(list)
+}
+
+func updatedPeerURL(s *suite) {
+	list := s.list()
+	leader, followers := s.roles(list)
+	update := func(id facts.MemberID, url string) error {
+		return s.client.UpdatePeerURL(s.Context(), s.through(s.list(), leader), id, url)
+	}
+	taken := find(list, followers[0]).PeerURLs[0]
+	s.want(etcdclient.ErrAlreadyExists, func() error { return update(leader, taken) })
+	s.want(etcdclient.ErrMemberNotFound, func() error { return update(0xdead, "https://127.0.0.1:1") })
+	s.wantSame(list)
+	// etcd compares only the text, and a member may be asked about itself.
+	provisional := strings.Replace(taken, ":2380", ":02380", 1)
+	s.eventually("it is updated", func() error {
+		if slices.Equal(find(s.list(), leader).PeerURLs, []string{provisional}) {
+			return nil
+		}
+		return s.again(update(leader, provisional))
+	})
 }
 
 func wrongSubjects(s *suite) {

@@ -455,6 +455,22 @@ func (c *Cluster) mayPromote(leader *node, id facts.MemberID) error {
 	return nil
 }
 
+func (c *conn) Update(ctx context.Context, id facts.MemberID, peerURL string) error {
+	return c.serve(ctx, c.propose(func(*node) error { return nil }, func() error {
+		m := c.cluster.member(id)
+		if m == nil {
+			return rpctypes.ErrMemberNotFound
+		}
+		for _, other := range c.cluster.nodes {
+			if other != m && other.id != 0 && slices.Contains(other.peerURLs, peerURL) {
+				return rpctypes.ErrPeerURLExist
+			}
+		}
+		m.peerURLs = []string{peerURL}
+		return nil
+	}))
+}
+
 func (c *conn) Remove(ctx context.Context, id facts.MemberID) error {
 	return c.serve(ctx, c.propose(
 		func(n *node) error { return c.cluster.mayRemove(n, id) },

@@ -35,7 +35,7 @@ var Leaves = []struct{ Kind, Bundle string }{
 
 // Config says what is installed, and where.
 type Config struct {
-	// Revision is that of the pod. 0 brings what is not revisioned, and leaves the pod alone.
+	// Revision is that of the pod. 0 brings what is not revisioned, and restarts the pod only if the node has moved.
 	Revision int
 	// Node is the name of this node, and Addresses are its own. Its certificates must have one of them; without any, that is
 	// not checked.
@@ -109,7 +109,7 @@ func Run(ctx context.Context, c Config) error {
 		}
 	}
 	if c.Revision == 0 {
-		return nil
+		return c.restartIfMoved(ctx, present)
 	}
 	// Everything that it names is on the disk. It is staged where no container of etcd's pod can write.
 	staging := filepath.Join(c.Resources, podPrefix+strconv.Itoa(c.Revision))

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"strconv"
 	"sync"
 	"syscall"
 	"time"
@@ -32,6 +33,8 @@ type Status struct {
 	DataDirectory string
 	// Disabled reports whether an administrator has disabled etcd. It is asked only while container etcd does not answer.
 	Disabled func() bool
+	// Data, if set, returns whose data the host has; zero if it has none.
+	Data func() (cluster uint64, member facts.MemberID)
 
 	// writing is held during a test write, so that a disk that hangs blocks only one thread.
 	writing sync.Mutex
@@ -52,6 +55,11 @@ func (s *Status) read(ctx context.Context) facts.HostStatus {
 	}
 	status := s.cause(ctx, free)
 	status.FreeBytes = free
+	if s.Data != nil {
+		if cluster, member := s.Data(); member != 0 {
+			status.DataCluster, status.DataMember = strconv.FormatUint(cluster, 16), member.String()
+		}
+	}
 	return status
 }
 

@@ -42,14 +42,16 @@ func (l *observation) readEtcd(ctx context.Context) {
 
 func (l *observation) listMembers(ctx context.Context) (etcdclient.MemberList, error) {
 	l.Endpoints = clientURLs(l.published())
-	if len(l.Endpoints) == 0 {
-		l.Endpoints = clientURLs(l.nodeAddresses())
+	nodes := clientURLs(l.nodeAddresses())
+	if !slices.ContainsFunc(nodes, func(url string) bool { return slices.Contains(l.Endpoints, url) }) {
+		// All endpoints may be stale, and to wait for their timeout first would delay every pass.
+		l.Endpoints = append(l.Endpoints, nodes...)
 	}
 	listed, err := l.Config.Etcd.MemberList(ctx, l.Endpoints)
 	if err == nil || ctx.Err() != nil {
 		return listed, err
 	}
-	more := slices.DeleteFunc(clientURLs(l.nodeAddresses()), func(url string) bool { return slices.Contains(l.Endpoints, url) })
+	more := slices.DeleteFunc(nodes, func(url string) bool { return slices.Contains(l.Endpoints, url) })
 	if len(more) == 0 {
 		return listed, err
 	}

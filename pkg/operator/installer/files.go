@@ -94,7 +94,8 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 
 func filesName(pod *corev1.Pod) string { return appFiles + "-" + pod.Spec.NodeName }
 
-// isOld reports whether a host has other files than wanted. A member that has started keeps the list of members by itself.
+// isOld reports whether a host has other files than wanted. A member that has started keeps the list of members by itself,
+// unless it waits for hosts that may have moved.
 func isOld(p *pass.Pass, last, wanted *corev1.Pod) bool {
 	if last.Annotations[filesAnnotation] != wanted.Annotations[filesAnnotation] {
 		return true
@@ -102,7 +103,8 @@ func isOld(p *pass.Pass, last, wanted *corev1.Pod) bool {
 	list := wanted.Annotations[clusterAnnotation]
 	return list != "" && last.Annotations[clusterAnnotation] != list &&
 		!slices.ContainsFunc(facts.NewView(&p.Snapshot).SortedMembers, func(m *facts.HostedMember) bool {
-			return string(m.NodeName) == wanted.Spec.NodeName && m.Started
+			return string(m.NodeName) == wanted.Spec.NodeName && m.Started &&
+				(m.Node == nil || m.Node.Etcd.Cause != facts.HostWaitsForSilentHosts)
 		})
 }
 

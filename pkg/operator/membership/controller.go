@@ -159,6 +159,8 @@ func (c *controller) change(ctx context.Context, change etcdclient.Change, d *me
 		return c.etcd.Promote(ctx, change, d.Member)
 	case membership.RemoveMember:
 		return c.etcd.Remove(ctx, change, d.Member)
+	case membership.UpdatePeerURL:
+		return c.etcd.UpdatePeerURL(ctx, change, d.Member, d.PeerURL)
 	default:
 		return fmt.Errorf("carry out decision: %q is not a known action", d.Action)
 	}
@@ -231,6 +233,14 @@ func voterToAsk(view *facts.View, d *membership.Decision) facts.MemberID {
 	}
 	if d.Action == membership.PromoteLearner && best != view.Leader {
 		return 0
+	}
+	if d.Action == membership.UpdatePeerURL && best == 0 {
+		// Every voter that answers has moved, as on a single node.
+		for _, m := range view.SortedMembers {
+			if !m.Learner && m.Health == facts.Healthy {
+				return m.ID
+			}
+		}
 	}
 	return best
 }

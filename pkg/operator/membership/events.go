@@ -18,11 +18,13 @@ const (
 	eventAlreadyAdded = "MemberAlreadyAdded"
 	eventPromote      = "MemberPromote"
 	eventRemove       = "MemberRemove"
+	eventUpdate       = "MemberUpdate"
 	eventNotRemoved   = "ScaleDown"
 )
 
 var eventOf = map[membership.Action]string{
 	membership.AddLearner: eventAdd, membership.PromoteLearner: eventPromote, membership.RemoveMember: eventRemove,
+	membership.UpdatePeerURL: eventUpdate,
 }
 
 // record writes an event on the operator, where procedures expect it, and on the Machine that it is about, for whoever

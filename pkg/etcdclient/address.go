@@ -1,0 +1,35 @@
+package etcdclient
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+)
+
+// UpdatePeerURL gives a member another peer URL (rule R5.5). It may be asked of that member itself, which stays in the
+// cluster. Errors, besides those of all changes: ErrAlreadyExists, ErrMemberNotFound.
+func (c *Client) UpdatePeerURL(ctx context.Context, change Change, member facts.MemberID, url string) error {
+	err := c.change(ctx, change, 0, func(ctx context.Context, conn Conn) error { return conn.Update(ctx, member, url) })
+	if err != nil {
+		return fmt.Errorf("update the peer URL of member %s to %s: %w", member, url, err)
+	}
+	return nil
+}
+
+// UpdatePeerURLAt does the same through whoever answers at a client URL. It is for a host that can reach its member
+// only on localhost.
+func (c *Client) UpdatePeerURLAt(ctx context.Context, endpoint string, member facts.MemberID, url string) error {
+	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
+	defer cancel()
+	err := c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error { return conn.Update(ctx, member, url) })
+	if err != nil {
+		return fmt.Errorf("update the peer URL of member %s to %s: %w", member, url, explainWrite(err))
+	}
+	return nil
+}
+
+func (c *etcdConn) Update(ctx context.Context, id facts.MemberID, peerURL string) error {
+	_, err := c.client.MemberUpdate(ctx, uint64(id), []string{peerURL})
+	return err
+}
