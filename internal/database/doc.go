@@ -4,7 +4,8 @@
 // without end. So it runs in a child process: the same binary, which this package's init function turns into a reader.
 //
 //	walk.go    starts the child and hands its keys to the caller
-//	child.go   the child: the only code that calls bbolt
+//	child.go   the child: the only code that reads through bbolt
 //	schema.go  what etcd stores in the buckets, and whether that is intact
 //	hash.go    the hash by which members compare their data
+//	members.go the member list, and the only write: new peer URLs
 package database

@@ -110,5 +110,5 @@ func (c Config) recordMembers(ctx context.Context, client *etcdclient.Client) er
 	}
 	slices.Sort(endpoints)
 	known.Endpoints = endpoints
-	return files.WriteJSON(ctx, path, known)
+	return errors.Join(files.WriteJSON(ctx, path, known), start.CommitAddresses(ctx, client, c.Endpoint, list, c.HostFolder))
 }

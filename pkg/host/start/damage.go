@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
-	"net/url"
 	"path/filepath"
 
 	"github.com/openshift/cluster-etcd-operator/internal/database"
@@ -131,11 +130,8 @@ func (c Config) inspect(ctx context.Context, client *etcdclient.Client, s Situat
 func (c Config) isOnlyMember(s Situation) bool {
 	var known Cluster
 	_ = files.ReadJSON(c.remembered(ClusterFile), &known)
-	if len(known.Endpoints) != 1 || s.List != nil {
-		return false
-	}
-	u, err := url.Parse(known.Endpoints[0])
-	return err == nil && URL(u.Hostname(), PeerPort) == s.PeerURL
+	return len(known.Endpoints) == 1 && s.List == nil && hostOf(known.Endpoints[0]) != "" &&
+		len(c.otherHosts(known.Endpoints, s.PeerURL)) == 0
 }
 
 // lostEnd returns the evidence that a WAL has lost its end; empty if there is none. applied is an entry that the database

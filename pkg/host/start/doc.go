@@ -9,6 +9,7 @@
 //	compare.go   compares the data with that of a majority of the voters
 //	fence.go     whether a backup may have been restored on another host; others.go asks the hosts
 //	restored.go  takes restored data, and keeps disabled ones from starting
+//	address.go   hosts that have moved, and the addresses that an administrator has given for them
 //	aside.go     sets old data aside, and says which archives may be deleted
 //	space.go     whether there is room to join, and to defragment the database first
 //	probes.go    answers the probes of the pod with the reason for a wait

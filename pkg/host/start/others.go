@@ -2,8 +2,8 @@ package start
 
 import (
 	"context"
+	"crypto/x509"
 	"errors"
-	"net/url"
 	"os"
 	"path/filepath"
 	"sync"
@@ -58,10 +58,8 @@ func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard 
 		}
 	}
 
-	for _, endpoint := range endpoints {
-		if u, err := url.Parse(endpoint); err == nil && URL(u.Hostname(), PeerPort) != s.PeerURL {
-			f.Others = append(f.Others, Other{Name: u.Hostname()})
-		}
+	for _, host := range c.otherHosts(endpoints, s.PeerURL) {
+		f.Others = append(f.Others, Other{Name: host})
 	}
 	c.ask(ctx, client, &f)
 	for i := range f.Others {
@@ -90,7 +88,16 @@ func (c Config) ask(ctx context.Context, client *etcdclient.Client, f *Fence) {
 	var asked sync.WaitGroup
 	for i := range f.Others {
 		o := &f.Others[i]
-		asked.Go(func() { o.Answers = serve.Ask(ctx, o.Name, "/revision", config, &o.Record) == nil })
+		asked.Go(func() {
+			err := serve.Ask(ctx, o.Name, "/revision", config, &o.Record)
+			if config != nil && errors.As(err, new(x509.HostnameError)) {
+				// That host has moved, and has no new certificate yet. Every member's certificate is for localhost too.
+				moved := config.Clone()
+				moved.ServerName = "localhost"
+				err = serve.Ask(ctx, o.Name, "/revision", moved, &o.Record)
+			}
+			o.Answers = err == nil
+		})
 		asked.Go(func() {
 			header, _, err := client.Status(ctx, URL(o.Name, ClientPort))
 			o.Serves = err == nil && header.ClusterID == f.Cluster

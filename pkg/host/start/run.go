@@ -85,6 +85,7 @@ func (c Config) run(ctx context.Context) error {
 		}
 		c.noteDamage(&s, broken)
 		d := Decide(s)
+		d.Reason += c.sayMoved(s)
 		probes.report(s.status(d))
 		if d.Step == Wait && unheard != nil {
 			d.Reason += ": " + unheard.Error()
@@ -241,6 +242,10 @@ func (c Config) start(ctx context.Context, client *etcdclient.Client, s Situatio
 		var err error
 		if checks, err = c.inspect(ctx, client, s); err != nil || ctx.Err() != nil {
 			return err
+		}
+		if err := c.applyAddresses(s.Data); err != nil {
+			// The others may have quorum, and reach this member all the same.
+			c.logger().Error("Cannot set the new peer URLs; etcd starts with those that it has", "error", err)
 		}
 	}
 	environment := map[string]string{

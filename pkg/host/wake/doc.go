@@ -9,4 +9,8 @@
 //	host.go    what is on the host, and why nothing may be done
 //	wake.go    says what will be done, and does it
 //	end.go     ends etcd, so that the kubelet starts it again
+//
+// Hosts whose addresses have changed need certificates in the same way (rule R5.8):
+//
+//	readdress.go  checks the new addresses, and leaves them for the next start of etcd
 package wake

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -102,12 +103,13 @@ func (h *host) trust(ctx context.Context, path string) error {
 
 // issue puts a certificate before the one in a file: with the same key, names, addresses and usages, and a later end. The old
 // one stays behind it, as the proof whose key this is.
-func (h *host) issue(ctx context.Context, path string) error {
+func (h *host) issue(ctx context.Context, path string, moreAddresses ...net.IP) error {
 	former, err := read(path)
 	if err != nil {
 		return err
 	}
 	template := *former[0]
+	template.IPAddresses = slices.Concat(template.IPAddresses, moreAddresses)
 	template.SerialNumber, template.SignatureAlgorithm, template.NotAfter = nil, x509.UnknownSignatureAlgorithm, h.signer.NotAfter
 	der, err := x509.CreateCertificate(rand.Reader, &template, h.signer, template.PublicKey, h.client.PrivateKey)
 	if err != nil {

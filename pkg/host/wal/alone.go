@@ -42,17 +42,22 @@ func GoOnAlone(directory string) error {
 	if err != nil {
 		return err
 	}
-	if !etcdwal.Repair(zap.NewNop(), folderIn(directory)) {
+	last := entries[len(entries)-1]
+	return l.appendTo(folderIn(directory), raftpb.HardState{Term: last.Term, Vote: l.Vote, Commit: last.Index}, entries)
+}
+
+// appendTo saves entries and a state in the WAL in a directory.
+func (l Log) appendTo(folder string, state raftpb.HardState, entries []raftpb.Entry) error {
+	if !etcdwal.Repair(zap.NewNop(), folder) {
 		return errors.New("cannot remove a half-written record from the WAL; check that the disk is writable and not full")
 	}
-	w, err := etcdwal.Open(zap.NewNop(), folderIn(directory), l.snapshot)
+	w, err := etcdwal.Open(zap.NewNop(), folder, l.snapshot)
 	if err != nil {
 		return fmt.Errorf("open the WAL: %w", err)
 	}
 	// It takes new records only after it has been read.
 	if _, _, _, err = w.ReadAll(); err == nil {
-		last := entries[len(entries)-1]
-		err = w.Save(raftpb.HardState{Term: last.Term, Vote: l.Vote, Commit: last.Index}, entries)
+		err = w.Save(state, entries)
 	}
 	if err := errors.Join(err, w.Close()); err != nil {
 		return fmt.Errorf("append to the WAL: %w", err)
