@@ -31,6 +31,7 @@ type Host interface {
 	StartKubelet() error
 	LoseManifest() error
 	HoldBoot() error
+	NewAddress() error
 }
 
 // Act is a step of scenarios, and an action of `etcdlab host`.
@@ -123,6 +124,10 @@ var All = []Fault{
 	{
 		Act:    Act{Name: "lose-manifest", Help: "delete the manifest of etcd's pod; the operator has to install it again", Do: Host.LoseManifest},
 		Effect: Down, OnEtcd: true, Often: 1,
+	},
+	{
+		Act:    Act{Name: "new-address", Help: "give the host other IP addresses; one that runs is rebooted for that", Do: Host.NewAddress},
+		Effect: Down,
 	},
 	{
 		Act:  Act{Name: "hold-boot", Help: "keep the host that the cloud makes for a Machine to come powered off, until start", Do: Host.HoldBoot, Early: true},

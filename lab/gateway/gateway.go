@@ -30,6 +30,8 @@ type Gateway struct {
 	mu       sync.Mutex
 	backends map[string]*backend
 	next     int
+	// moved says where the host of an address has gone.
+	moved map[string]string
 }
 
 type backend struct {
@@ -46,7 +48,13 @@ func (b *backend) ready() bool { return b.failures < failuresToTakeOut }
 // New returns a gateway without members. The client certificate is only used to ask
 // members for /readyz.
 func New(config *tls.Config) *Gateway {
+	if config != nil {
+		// As the API server sees it: a host that has moved has no certificate for its new address at first.
+		config = config.Clone()
+		config.ServerName = "127.0.0.1"
+	}
 	return &Gateway{
+		moved:    map[string]string{},
 		client:   &http.Client{Transport: &http.Transport{TLSClientConfig: config}, Timeout: checkTimeout},
 		backends: map[string]*backend{},
 	}
@@ -79,6 +87,23 @@ func (g *Gateway) Set(ctx context.Context, addresses []string) error {
 	return nil
 }
 
+// Move has connections to the member at one address go to another one.
+func (g *Gateway) Move(from, to string) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.moved[from] = to
+}
+
+// follow returns where the host of an address is now.
+func (g *Gateway) follow(address string) string {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for g.moved[address] != "" {
+		address = g.moved[address]
+	}
+	return address
+}
+
 // Ready lists the members that connections go to now.
 func (g *Gateway) Ready() []string {
 	g.mu.Lock()
@@ -101,7 +126,7 @@ func (g *Gateway) watch(ctx context.Context, b *backend) {
 	ticker := time.NewTicker(checkInterval)
 	defer ticker.Stop()
 	for {
-		err := g.check(ctx, b.address)
+		err := g.check(ctx, g.follow(b.address))
 		if ctx.Err() != nil {
 			return
 		}
@@ -184,7 +209,7 @@ func (g *Gateway) forward(ctx context.Context, client net.Conn) {
 		return
 	}
 	dialer := net.Dialer{Timeout: dialTimeout}
-	server, err := dialer.DialContext(ctx, "tcp", net.JoinHostPort(b.address, members.ClientPort))
+	server, err := dialer.DialContext(ctx, "tcp", net.JoinHostPort(g.follow(b.address), members.ClientPort))
 	if err != nil {
 		return
 	}

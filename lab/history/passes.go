@@ -186,6 +186,7 @@ const (
 	AddLearner     = "AddLearner"
 	PromoteLearner = "PromoteLearner"
 	RemoveMember   = "RemoveMember"
+	UpdatePeerURL  = "UpdatePeerURL"
 )
 
 // Target is what an action on the member list is about.

@@ -31,7 +31,7 @@ func (h *Host) furnish(now time.Time) error {
 	files := map[string]string{
 		"/etc/passwd":      "root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/usr/sbin/nologin\n",
 		"/etc/group":       "root:x:0:\nnobody:x:65534:\n",
-		"/etc/hosts":       "127.0.0.1 localhost\n" + h.Address.String() + " " + h.Name + "\n",
+		"/etc/hosts":       h.hostsFile(),
 		"/etc/resolv.conf": "",
 		"/etc/machine-id":  hex.EncodeToString(machineID) + "\n",
 	}

@@ -168,6 +168,12 @@ func (o *Observer) learnAddresses(f facts.Facts) {
 		known[m.Address] = true
 	}
 	if f.MembersProblem != "" {
+		// The hosts may have new addresses.
+		for _, node := range f.Nodes {
+			for _, address := range node.Addresses {
+				learn(address)
+			}
+		}
 		return
 	}
 	// Those that the newest list has not are asked no longer: most of them are

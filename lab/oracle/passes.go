@@ -178,6 +178,13 @@ func (p *passJudge) changesMembersBlindly() string {
 		return ""
 	}
 	missing := p.blind()
+	if missing == "" && d.Action == history.UpdatePeerURL {
+		// It changes no vote, so the health of the members does not matter.
+		if subject, _ := p.member(d.Member); slices.Contains(p.node(subject.Name).Addresses, facts.HostOf(d.PeerURL)) {
+			return ""
+		}
+		missing = "that its Node has the address"
+	}
 	if missing == "" && d.Action != history.AddLearner {
 		missing = p.subjectUnknown()
 	}

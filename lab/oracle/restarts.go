@@ -169,7 +169,7 @@ func (j *judge) countSteps(until time.Duration, texts ...string) int {
 // touched reports whether the scenario did something to the host lately, or may have.
 func (j *judge) touched(host string, at time.Duration) bool {
 	return j.mayBeDoing(at) || j.during(history.HostDown, host, at, restartExcuse) || slices.ContainsFunc(j.Steps, func(s history.Step) bool {
-		return s.From <= at && at <= s.To+restartExcuse && (s.Name == "reboot "+host || strings.Contains(s.Name, wakes) || effectOn(host, s) >= faults.MayRestart)
+		return s.From <= at && at <= s.To+restartExcuse && (s.Name == "reboot "+host || strings.Contains(s.Name, wakes) || strings.Contains(s.Name, "etcd-member readdress") || effectOn(host, s) >= faults.MayRestart)
 	})
 }
 

@@ -244,6 +244,16 @@ func (t target) Destroy() error { return t.plane.manager().Delete(t.name) }
 
 func (t target) Slow(program string) error { return t.Host.Slow(program, t.stop, t.every) }
 
+// NewAddress also leads the API server to the new address: a real one reaches its host's member on localhost.
+func (t target) NewAddress() error {
+	old := t.Address.String()
+	if err := t.plane.manager().NewAddress(t.Host); err != nil {
+		return err
+	}
+	t.plane.gateway.Move(old, t.Address.String())
+	return nil
+}
+
 func (t target) HoldBoot() error {
 	t.plane.holdBoot(t.name, true)
 	return nil

@@ -210,7 +210,7 @@ func TestBuiltinScenariosAreGood(t *testing.T) {
 		if s.Name != name || s.About == "" || s.Load.Clients < 4 || s.Load.Writes < 200 || len(s.Gone) == 0 && replaces(s) {
 			t.Errorf("%s: name %s, about %q, load %+v, gone %v", name, s.Name, s.About, s.Load, s.Gone)
 		}
-		if s.CertificatesLive > 0 || s.FormerOperator || s.Bootstrap && !replaces(s) {
+		if s.ControlPlanes == 1 || s.CertificatesLive > 0 || s.FormerOperator || s.Bootstrap && !replaces(s) {
 			// There is no operator yet, or no guard.
 			continue
 		}

@@ -648,3 +648,24 @@
   - function: pkg/operator/installer.controller.addOffsite
     begin: return
   breaks: EtcdOffsiteBackupsCurrent
+- scenario: new-addresses
+  rule: R5.5
+  about: no peer URL is ever updated
+  changes:
+  - function: pkg/decide/membership.draft.considerAddresses
+    begin: return
+  breaks: in endpoints
+- scenario: new-address-without-machines
+  rule: R5.5
+  about: no peer URL is ever updated
+  changes:
+  - function: pkg/decide/membership.draft.considerAddresses
+    begin: return
+  breaks: in endpoints
+- scenario: new-address-of-the-only-host
+  rule: R5.5
+  about: no peer URL is ever updated
+  changes:
+  - function: pkg/decide/membership.draft.considerAddresses
+    begin: return
+  breaks: in endpoints

@@ -1,0 +1,22 @@
+name: new-address-of-the-only-host
+about: A single node reboots with another address; it gets certificates, a peer URL and endpoints for it by itself.
+control-planes: 1
+load: {clients: 4, writes: 200}
+deadline: 7m
+steps:
+- wait:
+    until: healthyVoters == 1 and len(revisions) == 1 and all(revisions, .current == 1) and operator("Available").status == "True"
+    within: 2m
+- run: {command: [kubectl, get, -n, openshift-etcd, secret/etcd-all-certs, secret/etcd-signer-in-use], within: 1m}
+- new-address: {host: master-0}
+- wait: {until: healthyVoters == 0, within: 20s}
+- run: {command: [kubectl, get, nodes], within: 2m}
+- operator: {do: start}
+- wait:
+    until: healthyVoters == 1 and member("master-0").address in node("master-0").addresses and member("master-0").address in endpoints
+    within: 3m
+- expect:
+    event: {reason: MemberUpdate}
+finally:
+- revision == 1
+- operator("Degraded").status != "True"
