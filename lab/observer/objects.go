@@ -260,6 +260,17 @@ func desired(configs []corev1.ConfigMap, sets []unstructured.Unstructured) int {
 	return wanted
 }
 
+// stayingNodes counts the control-plane Nodes whose Machine is not deleting.
+func stayingNodes(f facts.Facts) int {
+	staying := 0
+	for _, node := range f.Nodes {
+		if node.ControlPlane && !slices.ContainsFunc(f.Machines, func(m facts.Machine) bool { return m.Node == node.Name && m.Deleting }) {
+			staying++
+		}
+	}
+	return staying
+}
+
 func number(raw json.RawMessage) int {
 	var n int
 	if json.Unmarshal(raw, &n) != nil || n < 0 || n > 9 {

@@ -152,6 +152,10 @@ func (o *Observer) readObjectsOnce(ctx context.Context) {
 		if fresh.Desired == 0 {
 			fresh.Desired = o.objects.Desired
 		}
+		if fresh.Desired == 1 && (o.objects.Desired >= 3 || stayingNodes(fresh) >= 3) {
+			// A single node grows to three without a change of the install-config (R1.4).
+			fresh.Desired = 3
+		}
 		o.objects = fresh
 	}
 }

@@ -127,7 +127,8 @@ func (j *judge) joining() {
 				}
 			}
 		}
-		if learners > 1 {
+		// A single node that grows has two (R5.7).
+		if voters, _ := f.Voters(); learners > 2 || learners == 2 && (voters > 1 || j.Start.ControlPlanes > 1) {
 			together = append(together, faultAt(times(f.MembersAt), "%d at %s", learners, seconds(f.MembersAt)))
 		}
 		before = f

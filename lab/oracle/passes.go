@@ -300,8 +300,11 @@ func (p *passJudge) removesNeeded() string {
 func (p *passJudge) promotesUnfit() string {
 	d := p.Membership
 	if d.Action == history.AddLearner {
+		// A single node that grows takes a second learner (R5.7).
+		grows := len(p.Snapshot.Members) == 2 && p.Snapshot.Desired.Replicas >= 3 &&
+			(p.Snapshot.Topology == "SingleReplica" || p.Snapshot.Desired.Source == "SingleNodeGrowth")
 		for _, m := range p.Snapshot.Members {
-			if m.Learner || !m.Started {
+			if m.Learner && !grows || !m.Started {
 				return fmt.Sprintf("%s is added beside %s, which has no vote yet", d.Target, cmp.Or(m.Name, strings.Join(m.PeerAddresses, " ")))
 			}
 		}
@@ -349,7 +352,7 @@ func (p *passJudge) takesHookTooEarly() string {
 
 // deletesNeededGuard: the guard of a healthy vote is deleted only to be made anew.
 func (p *passJudge) deletesNeededGuard() string {
-	if p.Snapshot.Topology == "SingleReplica" {
+	if voters, _ := p.votes(""); p.Snapshot.Topology == "SingleReplica" && voters <= 1 {
 		return ""
 	}
 	for _, v := range p.Guard.Pods {

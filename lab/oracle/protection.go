@@ -77,7 +77,8 @@ func (j *judge) hooks() {
 
 // guards: the disruption budget as the rules say.
 func (j *judge) guards() {
-	if j.Start.ByHand || j.Start.ControlPlanes == 1 {
+	grows := slices.ContainsFunc(j.fresh(true), func(f facts.Facts) bool { return f.Desired > 1 })
+	if j.Start.ByHand || j.Start.ControlPlanes == 1 && !grows {
 		return
 	}
 	const protects = "the budget never allows an eviction that quorum cannot bear"

@@ -669,3 +669,15 @@
   - function: pkg/decide/membership.draft.considerAddresses
     begin: return
   breaks: in endpoints
+- scenario: one-to-three
+  rule: R5.7
+  about: a single node gives the second vote although no third member can follow
+  changes:
+  - function: pkg/decide/facts.View.AvoidsTwoVoters
+    begin: return false
+  breaks: "did not hold all the time"
+- scenario: three-to-five-and-back
+  rule: R6.3
+  about: a healthy voter is removed before the desired number is lowered
+  changes: *one-fewer
+  breaks: no healthy voter is removed that desired needs [I1 R6.3]

@@ -203,14 +203,6 @@ func TestAStaleNodeDoesNotTakeTheGuardOfAVoter(t *testing.T) {
 	}
 }
 
-func TestASingleNodeThatGrowsDoesNotRestUnnoticed(t *testing.T) {
-	learner := world.Member(world.C, func(m *facts.Member) { m.Learner = true })
-	got := decide.About(world.New(world.Desired(1), learner)).Membership
-	if len(got.Warnings) != 1 || got.Warnings[0].Reason != reason.TooManyControlPlaneNodes {
-		t.Errorf("got %+v", got)
-	}
-}
-
 // A dead voter blocks everything else, and its removal needs no write to the API.
 func TestAStrayAlarmDoesNotKeepADeadMember(t *testing.T) {
 	got := decide.About(world.New(world.HostDead(world.C, time.Hour), world.Deleting(world.C), strayAlarm)).Membership

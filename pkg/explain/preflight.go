@@ -120,7 +120,7 @@ func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, 
 		p.Changes = append(p.Changes,
 			"each control-plane node keeps hourly backups in /var/lib/etcd-auto-backup, on a tenth of its disk at most",
 			"a certificate that is missing or due for renewal is issued")
-		if s.Topology == facts.SingleReplica {
+		if facts.NewView(&s).Single() {
 			p.Changes = append(p.Changes, "the API is unavailable while the only member restarts")
 			p.Notes = append(p.Notes, "image-based installs and upgrades (recert) do not work with this operator's etcd pod")
 		}
@@ -168,7 +168,7 @@ func (p *Preflight) rules(s facts.Snapshot) {
 	m, r := now.Membership, now.Rollout
 	p.require(m.Action == membership.Wait && m.Reason == reason.MembershipAsExpected, m.Finding)
 	for _, w := range m.Warnings {
-		p.require(false, w.Finding)
+		p.require(w.Reason == reason.EvenNumberOfVoters, w.Finding)
 	}
 	p.require(r.Reason == reason.RevisionsCurrent, r.Finding)
 	p.require(r.Create.Allowed, r.Create.Finding)

@@ -1,9 +1,29 @@
 package observe
 
 import (
+	"slices"
+
+	operatorv1 "github.com/openshift/api/operator/v1"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/replicas"
 )
+
+// GrownCondition, on the etcd resource, records that a single node has grown to three voters (rule R1.4).
+const GrownCondition = "EtcdGrownFromSingleNode"
+
+// convertGrowth raises the desired size of a single node that grows (rule R1.4). It needs members, Nodes and Machines. The memory
+// bridges the time until the condition is written and has reached the cache.
+func (c *conversion) convertGrowth() {
+	c.s.Grown = c.memory.grown
+	if etcd := c.Objects.Etcd; etcd.Exists.Holds() {
+		c.s.Grown = c.s.Grown || slices.ContainsFunc(etcd.Value.Status.Conditions, func(c operatorv1.OperatorCondition) bool {
+			return c.Type == GrownCondition && c.Status == operatorv1.ConditionTrue
+		})
+	}
+	c.s.Desired, c.s.Grown = facts.NewView(&c.s).Size()
+	c.memory.grown = c.s.Grown
+}
 
 // convertDesired: rule R1. What cannot be read keeps the value of the pass before.
 func (c *conversion) convertDesired() {

@@ -28,6 +28,8 @@ type Memory struct {
 	applied map[facts.MemberID]uint64
 	// sources of the desired size, as they were last readable.
 	sources replicas.Sources
+	// grown is Snapshot.Grown of the pass before.
+	grown bool
 }
 
 type subject uint8

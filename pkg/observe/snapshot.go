@@ -40,6 +40,7 @@ func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	c.convertNodes()
 	c.convertMoves()
 	c.claimAddresses()
+	c.convertGrowth()
 	c.convertDefragmenting()
 	c.convertDisks()
 	c.convertRevisions()

@@ -45,6 +45,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/installer"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/internal/restored"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/internal/size"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/lease"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/members"
 	changes "github.com/openshift/cluster-etcd-operator/pkg/operator/membership"
@@ -160,6 +161,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		stockConditions(),
 		delayedBootstrap(shared, c.kube.CoreV1()),
 		members.New(shared, c.kube.CoreV1()),
+		size.New(),
 		restored.New(shared, c.kube.CoreV1()),
 		explanation.New(shared, c.kube.CoreV1()),
 		metrics.NewHistory(shared, c.kube.CoreV1().ConfigMaps(operandNamespace)),

@@ -20,6 +20,7 @@ func families() []family {
 		orphans(),
 		promotions(),
 		waitingNodes(),
+		singleNodes(),
 		guardPods(),
 		hooks(),
 		sharedAddresses(),

@@ -277,8 +277,8 @@ func (c *checker) checkGuards(w *world, t *tally, d *guard.Decision) {
 	for k := range d.Holds {
 		c.cite(&d.Holds[k])
 	}
-	if w.topology == facts.SingleReplica {
-		c.checkNoGuards(w, d)
+	if !guarded(w, t) {
+		c.checkNoGuards(w, t, d)
 		return
 	}
 	c.checkBudget(w, t, d)
@@ -340,8 +340,8 @@ func sameForNoGuard(h *host, a, b guard.PodAction) bool {
 }
 
 // checkNoGuards: a single replica has neither guards nor budget; but nothing is deleted on doubtful facts (rule R7.5).
-func (c *checker) checkNoGuards(w *world, d *guard.Decision) {
-	certain := w.guardList == yes && w.versionCurrent == yes
+func (c *checker) checkNoGuards(w *world, t *tally, d *guard.Decision) {
+	certain := w.guardList == yes && w.versionCurrent == yes && (w.learners() == 0 || w.desired > 0 && guardsJudgeable(w, t))
 	for k := range d.Pods {
 		j := w.hostOfNode(d.Pods[k].Node)
 		c.cite(&d.Pods[k].Finding)

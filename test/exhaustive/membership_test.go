@@ -30,7 +30,7 @@ func allowedChanges(w *world, t *tally) changes {
 			c.add[i] = mayAdd(w, t, i)
 		default:
 			c.remove[i], c.dead[i] = mayRemove(w, t, i)
-			c.promote[i] = h.role.learns() && mayPromote(w, t, i)
+			c.promote[i] = h.role.learns() && mayPromote(w, t, i) && secondVoteIsSafe(w, t, i)
 		}
 		c.any = c.any || c.add[i] || c.remove[i] || c.promote[i]
 	}
@@ -250,7 +250,7 @@ func mayPromote(w *world, t *tally, i int) bool {
 	if n == nil || n.node != nodeReady || n.cordoned {
 		return false
 	}
-	if w.topology != facts.SingleReplica && (w.guardList != yes || !n.guard.ready()) || n.revision.installs() {
+	if guarded(w, t) && (w.guardList != yes || !n.guard.ready()) || n.revision.installs() {
 		return false
 	}
 	highest := uint64(0)
@@ -276,7 +276,7 @@ func mayAdd(w *world, t *tally, i int) bool {
 	if h.node != nodeReady || h.cordoned || h.nodeDeleting || h.noPeerAddress || h.pod != podWaiting || h.guard != noGuard && h.guard != guardDeleting {
 		return false
 	}
-	if w.machineAPI == yes && !h.holds() || w.guardList != yes && w.topology != facts.SingleReplica {
+	if w.machineAPI == yes && !h.holds() || w.guardList != yes && guarded(w, t) {
 		return false
 	}
 	for j := 0; j < w.n; j++ {
@@ -284,7 +284,7 @@ func mayAdd(w *world, t *tally, i int) bool {
 			return false
 		}
 	}
-	return t.joining == 0 && t.votersWell(w, -1) && !hasSurplusNodes(w, t)
+	return (t.joining == 0 || mayJoinBesideLearner(w, t)) && t.votersWell(w, -1) && !hasSurplusNodes(w, t)
 }
 
 // hasSurplusNodes: rule R5.1, no voter is missing, and more Nodes have the label than a replacement explains.
@@ -429,6 +429,7 @@ func (c *checker) checkMembership(w *world, t *tally, d *membership.Decision) {
 	c.checkLeader(w, t, d, subject)
 	c.checkWaitIsVisible(w, t, d)
 	c.checkOrphanIsNamed(w, t, d)
+	c.checkEvenVoters(w, t, d)
 }
 
 // take marks an allowed change as found; false if it was not allowed, or found before.
@@ -535,7 +536,7 @@ func (c *checker) membershipInvariants(w *world, t *tally, d *membership.Decisio
 		if h.role != noMember || d.PeerURL != "https://"+addressText[w.addressOf(subject)]+":2380" {
 			c.fail("I3", "peer URL %q for %s", d.PeerURL, w.label(subject))
 		}
-		if t.joining > 0 {
+		if t.joining > 0 && !mayJoinBesideLearner(w, t) {
 			c.fail("I2", "another member has not finished joining")
 		}
 	}

@@ -8,7 +8,7 @@ import (
 // mayCreate is rule R8.1.
 func mayCreate(w *world, t *tally) bool {
 	switch {
-	case w.topology == facts.SingleReplica:
+	case w.single():
 		return true
 	case w.topology == facts.TopologyUnknown || w.memberList != yes:
 		return false
@@ -101,7 +101,7 @@ func answerFor(w *world, t *tally, j int) rollout.Answer {
 	switch {
 	case !w.revisionKnown || h.revision == inFlightToOlder, h.revision == unfit:
 		return rollout.MustWait
-	case w.topology == facts.SingleReplica, votes != no && h.begun() && !h.dark():
+	case w.single(), votes != no && h.begun() && !h.dark():
 		return allowed
 	case h.node != nodeReady || w.topology == facts.TopologyUnknown || votes == unknown:
 		return rollout.MustWait
@@ -195,7 +195,7 @@ func (c *checker) checkRollout(w *world, t *tally, d *rollout.Decision) {
 		}
 		c.installInvariants(w, t, j)
 		if p.Answer == rollout.MayGoOn {
-			if going >= 0 && w.topology != facts.SingleReplica {
+			if going >= 0 && !w.single() {
 				c.fail("I15", "installs go on on %s and %s", w.label(going), p.Node)
 			}
 			going = j
@@ -204,7 +204,7 @@ func (c *checker) checkRollout(w *world, t *tally, d *rollout.Decision) {
 			next = j
 		}
 	}
-	if next >= 0 && going >= 0 && w.topology != facts.SingleReplica {
+	if next >= 0 && going >= 0 && !w.single() {
 		c.fail("I15", "%s is next while the install on %s goes on", w.label(next), w.label(going))
 	}
 	for j := 0; j < w.n; j++ {
@@ -221,7 +221,7 @@ func (c *checker) checkRollout(w *world, t *tally, d *rollout.Decision) {
 // all be healthy. It is I15 as well: no other voter's host has an install in flight, unless it is dark.
 func (c *checker) installInvariants(w *world, t *tally, j int) {
 	h := &w.hosts[j]
-	if !h.role.votes() || h.bootstrap || w.topology == facts.SingleReplica {
+	if !h.role.votes() || h.bootstrap || w.single() {
 		return
 	}
 	if h.node != nodeReady {
@@ -253,7 +253,7 @@ func (c *checker) installInvariants(w *world, t *tally, j int) {
 }
 
 func (c *checker) checkStep(w *world, t *tally, d *rollout.Decision, next int) {
-	if w.agree != yes && w.sameEtcd != yes && w.topology != facts.SingleReplica {
+	if w.agree != yes && w.sameEtcd != yes && !w.single() {
 		if d.Step != rollout.NoStep {
 			c.fail("R15.7", "%s gets another etcd, and whether the voters agree is %s", d.Next, w.agree)
 		}
@@ -269,7 +269,7 @@ func (c *checker) checkStep(w *world, t *tally, d *rollout.Decision, next int) {
 	}
 	hold := ""
 	if next >= 0 {
-		gated := w.topology != facts.SingleReplica
+		gated := !w.single()
 		closed := w.budget.present == yes && w.budget.observed && w.budget.allowed == 0 && w.budget.minimum > w.guardPods()
 		want := rollout.Install
 		if gated && !closed {

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -17,11 +18,11 @@ import (
 
 // checkState returns what is wrong with a state, or nothing.
 func (e *examiner) checkState(s *state, t *truth, d *decisions, steps []step) string {
-	if e.spares() && !t.hasQuorum && !e.somethingFailed(s) {
+	if e.spares(s, t) && !t.hasQuorum && !e.somethingFailed(s) {
 		return "quorum is lost although nothing failed: drains, reboots and installs alone took it"
 	}
-	if e.machineAPI && t.voters > max(e.desired+1, e.voters) {
-		return fmt.Sprintf("I3: %d voters, %d desired", t.voters, e.desired)
+	if e.machineAPI && t.voters > e.largest(s) {
+		return fmt.Sprintf("I3: %d voters, %d desired", t.voters, e.size(s))
 	}
 	if what := e.checkWords(s, t, d, steps); what != "" {
 		return what
@@ -149,8 +150,8 @@ func (e *examiner) checkPromotion(s *state, t *truth, d *decisions, m *step) str
 	c := &s.slots[m.slot]
 	after := e.truth(&m.to)
 	switch {
-	case after.voters > e.desired+1:
-		return fmt.Sprintf("I3: a promotion makes %d voters, %d desired", after.voters, e.desired)
+	case after.voters > e.size(s)+1:
+		return fmt.Sprintf("I3: a promotion makes %d voters, %d desired", after.voters, e.size(s))
 	case e.machineAPI && (c.machine != live || c.hook != hookPresent || c.excluded || !c.linked):
 		return "I9: a promotion on a machine that does not hold"
 	case after.connected&bit(int(m.slot)) == 0:
@@ -158,7 +159,7 @@ func (e *examiner) checkPromotion(s *state, t *truth, d *decisions, m *step) str
 	case t.voters > 1 && count(t.connected) < after.quorum:
 		return "I5: a promotion after which the quorum rests on the new vote"
 	}
-	if what := e.checkGoing(s, t, &m.to, &after); what != "" {
+	if what := cmp.Or(e.checkSecondVote(s, t, int(m.slot)), e.checkGoing(s, t, &m.to, &after)); what != "" {
 		return what
 	}
 	return e.checkJudged(s, d)
@@ -167,7 +168,7 @@ func (e *examiner) checkPromotion(s *state, t *truth, d *decisions, m *step) str
 // checkGoing: if the voters that are not about to go down were a quorum before a move of the operator, they are after.
 func (e *examiner) checkGoing(s *state, t *truth, to *state, after *truth) string {
 	before := count(t.connected&^e.going(s)) >= t.quorum
-	if e.spares() && before && count(after.connected&^e.going(to)) < after.quorum {
+	if e.spares(to, after) && before && count(after.connected&^e.going(to)) < after.quorum {
 		return "I5: after this change the drains and installs that are under way would take the quorum"
 	}
 	return ""
@@ -189,10 +190,10 @@ func (e *examiner) checkRemoval(s *state, t *truth, d *decisions, m *step) strin
 		if count(remaining) < majority(t.voters-1) {
 			return fmt.Sprintf("I1: %d healthy voters remain of %d", count(remaining), t.voters-1)
 		}
-		if t.seen&bit(i) != 0 && count(remaining) < e.desired {
-			return fmt.Sprintf("I1: a healthy voter is removed, %d healthy ones remain, %d desired", count(remaining), e.desired)
+		if t.seen&bit(i) != 0 && count(remaining) < e.size(s) {
+			return fmt.Sprintf("I1: a healthy voter is removed, %d healthy ones remain, %d desired", count(remaining), e.size(s))
 		}
-		if e.comesBack(c) && count(remaining) < e.desired {
+		if e.comesBack(c) && count(remaining) < e.size(s) {
 			return "I1: a voter is removed that is only restarting or rebooting, and less than desired healthy ones remain"
 		}
 		if what := e.checkAPIServers(s, t, i); what != "" {
@@ -270,8 +271,8 @@ func (e *examiner) permits(d *decisions, i int) bool {
 
 // checkInstall keeps I11 and I15.
 func (e *examiner) checkInstall(s *state, t *truth, i int) string {
-	growsBack := e.unsafe && t.voters < min(e.desired, 3)
-	if s.slots[i].member != voter || t.connected&bit(i) == 0 || !e.spares() && !growsBack {
+	growsBack := e.unsafe && t.voters < min(e.size(s), 3)
+	if s.slots[i].member != voter || t.connected&bit(i) == 0 || !e.spares(s, t) && !growsBack {
 		return ""
 	}
 	others := t.connected &^ e.going(s) &^ e.unheld(s) &^ bit(i)
@@ -291,7 +292,7 @@ func (e *examiner) checkInstall(s *state, t *truth, i int) string {
 func (e *examiner) checkEviction(s *state, t *truth, m *step) string {
 	i := int(m.slot)
 	c := &s.slots[i]
-	if c.member != voter || t.connected&bit(i) == 0 || c.granted || c.exposed || c.fresh || !e.spares() {
+	if c.member != voter || t.connected&bit(i) == 0 || c.granted || c.exposed || c.fresh || !e.spares(s, t) {
 		return ""
 	}
 	stay := t.connected &^ e.going(s)
@@ -340,9 +341,7 @@ func (e *examiner) isGoal(s *state, t *truth, d *decisions) bool {
 		}
 		machines++
 	}
-	return machines >= e.desired &&
-		t.voters == min(machines, e.desired+1) &&
-		learners == min(machines-t.voters, 1) &&
+	return e.restsAtItsSize(s, machines, t.voters, learners) &&
 		t.connected == t.voterMask &&
 		!s.wanted && !s.latestBad && s.blind == seeingAll &&
 		s.endpoints == e.voterAddresses(s) &&

@@ -6,6 +6,8 @@ import "github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 // as progress.
 func (w *world) environmentMoves(s *state, t *truth, d *decisions, out []step) []step {
 	out = w.machinesAppear(s, out)
+	// It counts as progress, since a Machine that was deleted to shrink the cluster waits for it.
+	out = w.spend(s, out, resize, sizeIsChanged, -1, len(w.sizes) > 0, func(*state) {})
 	for i := range w.slots {
 		if s.slots[i] == (slot{}) {
 			continue
@@ -56,7 +58,7 @@ func (w *world) machinesAppear(s *state, out []step) []step {
 		}
 	}
 	i := w.freeSlot(s)
-	if staying >= w.desired || i < 0 {
+	if staying >= w.machinesWanted(s) || i < 0 {
 		return out
 	}
 	out = w.step(s, out, machineAppears, i, func(n *state) { w.newMachine(n, i) })

@@ -30,6 +30,7 @@ const (
 	manifestLoss
 	dataLoss
 	fragmentation
+	resize
 	blinding
 	faultKinds
 )
@@ -64,6 +65,7 @@ var faultNames = [faultKinds]string{
 	manifestLoss:       "lost manifests",
 	dataLoss:           "lost data",
 	fragmentation:      "fragmented databases",
+	resize:             "changes of size",
 	blinding:           "unreadable facts",
 }
 

@@ -88,6 +88,7 @@ func checkTaken(t *testing.T, explored []*exploration) {
 
 // neverRefuse are rules that are never the ground of a refusal, with the reason; they must be cited otherwise.
 var neverRefuse = map[reason.Rule]string{
+	reason.R1_5: "it reports an even number of voters in a warning",
 	reason.R4_1: "it asks for the hook on every machine that stays, and refuses nothing",
 	reason.R4_2: "it repairs a hook, and refuses nothing",
 	reason.R4_7: "it names a voter whose hook is ignored in a warning; R5.1 and R8.2 refuse",

@@ -60,6 +60,7 @@ const (
 	exclusionIsTakenBack
 	foreignHookIsRemoved
 	factIsKnownAgain
+	sizeIsChanged
 	defragmentationBegins
 	defragmentationEnds
 
@@ -150,6 +151,7 @@ var moveWords = [moveKinds]string{
 	exclusionIsTakenBack:     "a person takes back that % is excluded from draining",
 	foreignHookIsRemoved:     "the owner of the other hook on machine % removes it",
 	factIsKnownAgain:         "what could not be read is readable again",
+	sizeIsChanged:            "an administrator changes the size in the install-config",
 	defragmentationBegins:    "% begins to defragment",
 	defragmentationEnds:      "% has defragmented",
 

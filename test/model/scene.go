@@ -69,7 +69,7 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 	sc.snap = facts.Snapshot{
 		ClusterID: clusterID, MemberList: facts.Known(t.listReadable),
 		MachineAPI: facts.Known(w.machineAPI), MachineList: facts.True, NodeList: facts.True,
-		Desired: facts.Desired{Replicas: w.desired, Source: facts.DesiredFromObserved}, Topology: w.topology,
+		Desired: facts.Desired{Replicas: w.configured(s), Source: facts.DesiredFromObserved}, Grown: s.grown, Topology: w.topology,
 		BootstrapComplete: facts.True, VersionCurrent: facts.True, ExternalEtcd: facts.False,
 		UnsafeNonHA: w.unsafe, EndpointsKnown: facts.True, LatestRevision: 2, APIServers: facts.Known(w.apiServers), GuardList: facts.True,
 		VotersAgree: facts.True, MayDefragment: facts.True,
@@ -114,6 +114,9 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 		sc.drawAPIServers(w, s)
 	}
 	sc.blind(s)
+	if sc.snap.Desired.Replicas == 1 {
+		sc.snap.Desired, sc.snap.Grown = facts.NewView(&sc.snap).Size()
+	}
 	return &sc.snap
 }
 

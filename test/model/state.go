@@ -193,6 +193,8 @@ type shared struct {
 	locked uint8
 	// leader is the slot that leads whenever it can.
 	leader uint8
+	// grown: a single node has had three voters.
+	grown bool
 }
 
 // faults counts, for each kind of fault, how many may still happen.
@@ -303,6 +305,7 @@ func (s *state) pack(slots int, k *key) []uint64 {
 	p.flag(s.enough)
 	p.flag(s.wanted)
 	p.flag(s.latestBad)
+	p.flag(s.grown)
 	p.put(uint64(s.blind), 5)
 	p.put(uint64(s.locked), 4)
 	p.put(uint64(s.leader), 4)
@@ -327,7 +330,7 @@ func (s *state) unpack(words []uint64) {
 	u := unpacker{words[slots]}
 	s.shared = shared{
 		endpoints: uint16(u.get(maxSlots)), budget: u.flag(), minAvailable: uint8(u.get(5)), observed: u.flag(), allowed: uint8(u.get(4)), enough: u.flag(),
-		wanted: u.flag(), latestBad: u.flag(), blind: blindness(u.get(5)), locked: uint8(u.get(4)), leader: uint8(u.get(4)),
+		wanted: u.flag(), latestBad: u.flag(), grown: u.flag(), blind: blindness(u.get(5)), locked: uint8(u.get(4)), leader: uint8(u.get(4)),
 	}
 	for i := range slots {
 		s.slots[i].database = databaseState(u.get(2))

@@ -176,6 +176,7 @@ func (w *world) settle(s *state) {
 		}
 	}
 	t := w.truth(s)
+	s.grown = w.configured(s) == 1 && (s.grown || t.voters >= 3)
 	for i := range w.slots {
 		c := &s.slots[i]
 		switch {

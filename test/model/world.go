@@ -28,6 +28,8 @@ type world struct {
 	// unsafe: useUnsupportedUnsafeNonHANonProductionUnstableEtcd is set.
 	unsafe  bool
 	granted faults
+	// sizes are what each resize writes into the install-config.
+	sizes []int
 	// blinds are the facts that a blinding can take away.
 	blinds []blindness
 	// start changes the state that the exploration starts from; begins says in words how.
@@ -126,10 +128,10 @@ func (w *world) initial() state {
 	return s
 }
 
-// spares reports whether the topology is one that keeps quorum while a voter restarts; two nodes, a single replica and
-// the unsafe override cannot.
-func (w *world) spares() bool {
-	return w.topology != facts.SingleReplica && w.topology != facts.DualReplica && !w.unsafe
+// spares reports whether the cluster must keep quorum while a voter restarts; two nodes, a single node that has not
+// begun to grow, and the unsafe override cannot.
+func (w *world) spares(s *state, t *truth) bool {
+	return (w.topology != facts.SingleReplica || t.voters > 1 && w.size(s) > 1) && w.topology != facts.DualReplica && !w.unsafe
 }
 
 // compute is what the disruption controller does: how many evictions the guards that are reported ready allow.

@@ -112,7 +112,7 @@ func twoAreLeft(w *world) {
 
 // defaultWorlds are explored by TestModel.
 func defaultWorlds() []*world {
-	return []*world{
+	return append(sizeWorlds(), []*world{
 		// Drains by others, revisions, and what can befall a voter beside them.
 		of(3, 3, "drains, revisions, a broken one", 4, faults{upkeep: 2, revisionWish: 2, badRevision: 1}),
 		of(3, 3, "drains, a revision, changed guards", 4, faults{upkeep: 2, revisionWish: 1, guardChange: 1}),
@@ -192,7 +192,7 @@ func defaultWorlds() []*world {
 		of(3, 3, "the unsafe override", 3, faults{upkeep: 1, revisionWish: 1}, unsafe),
 		of(1, 3, "one voter grows to three under the unsafe override", 3, faults{revisionWish: 1}, unsafe),
 		of(3, 3, "without a Machine API", 4, faults{hostDeath: 1, upkeep: 1, revisionWish: 1, lostNode: 1}, byHand, prompt),
-	}
+	}...)
 }
 
 // fullWorlds are explored by TestModelFull besides those of TestModel.

@@ -157,7 +157,7 @@ func TestOnlyASingleReplicaWantsNoGuards(t *testing.T) {
 	for topology, want := range map[facts.Topology]bool{
 		facts.TopologyUnknown: true, facts.HighlyAvailable: true, facts.HighlyAvailableArbiter: true, facts.DualReplica: true, facts.SingleReplica: false,
 	} {
-		s := world.New(fact(func(s *facts.Snapshot) { s.Topology = topology }))
+		s := world.New(world.MemberGone(world.B, world.C), fact(func(s *facts.Snapshot) { s.Topology = topology }))
 		if got := facts.NewView(&s).GuardsWanted(); got != want {
 			t.Errorf("%q: got %t, want %t", topology, got, want)
 		}

@@ -50,6 +50,8 @@ type Snapshot struct {
 
 	// Desired is the desired number of control-plane replicas (rule R1).
 	Desired Desired
+	// Grown: a single node has had three voters, so three stay desired whatever becomes of its Nodes (rule R1.4).
+	Grown bool `json:",omitempty"`
 	// Topology is status.controlPlaneTopology of Infrastructure cluster.
 	Topology Topology
 	// ExternalEtcd says, for DualReplica, whether the etcd outside the cluster has taken over: condition
@@ -352,6 +354,7 @@ const (
 	DesiredFromObserved  DesiredSource = "ObservedConfig"
 	DesiredFromSet       DesiredSource = "ControlPlaneMachineSet"
 	DesiredFromOverrides DesiredSource = "UnsupportedConfigOverrides"
+	DesiredFromGrowth    DesiredSource = "SingleNodeGrowth"
 )
 
 // Desired is the desired number of control-plane replicas.

@@ -159,9 +159,6 @@ func (v *View) BudgetClosed() bool {
 	return v.Budget.Present.Holds() && v.Budget.Observed && v.Budget.DisruptionsAllowed == 0 && v.Budget.MinAvailable > len(v.Guards)
 }
 
-// GuardsWanted reports whether the topology has guards at all; only a single replica has none (rule R7.5).
-func (v *View) GuardsWanted() bool { return v.Topology != SingleReplica }
-
 // MemberDigest identifies the member set that was judged: ids, names, peer URLs and roles, in canonical order. A writer
 // compares it right before it writes (invariant I6). FNV-1a, 64 bits: it detects change, it does not resist forgery.
 func (s *Snapshot) MemberDigest() uint64 {

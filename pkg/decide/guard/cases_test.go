@@ -869,7 +869,7 @@ var unknownCases = []testCase{
 	},
 	{
 		name:  "R7.5 a single replica keeps its guard while the version is not current",
-		world: edits(topology(facts.SingleReplica), version(facts.False)),
+		world: edits(topology(facts.SingleReplica), world.MemberGone(b, c), version(facts.False)),
 		min:   2,
 		pods: lines(
 			refuses(remove, a, reason.WaitingForUpgrade),
@@ -880,13 +880,13 @@ var unknownCases = []testCase{
 	},
 	{
 		name:  "R7.5 a single replica keeps guards and budget while the guards are not listed",
-		world: edits(topology(facts.SingleReplica), world.Facts(func(s *facts.Snapshot) { s.GuardList, s.Guards = facts.Unknown, nil })),
+		world: edits(topology(facts.SingleReplica), world.MemberGone(b, c), world.Facts(func(s *facts.Snapshot) { s.GuardList, s.Guards = facts.Unknown, nil })),
 		min:   2,
 		says:  finding(reason.GuardsUnknown),
 	},
 	{
 		name: "R7.5 a single replica leaves a guard to its deletion and a budget that is not there alone",
-		world: edits(topology(facts.SingleReplica), deleted(a), world.GuardGone(b, c),
+		world: edits(topology(facts.SingleReplica), world.MemberGone(b, c), deleted(a), world.GuardGone(b, c),
 			world.Facts(func(s *facts.Snapshot) { s.Budget = facts.Budget{Present: facts.False} })),
 		min:  0,
 		pods: lines(keeps(guard.PodKeep, a, reason.GuardDeleting)),

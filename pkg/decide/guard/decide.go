@@ -1,13 +1,15 @@
 package guard
 
 import (
+	"cmp"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 // Decide returns the disruption budget and the guard pods that the cluster should have now (rule R7).
 //
-//	R7.5  A single replica has neither. While topology, caches or versions are in doubt, nothing is deleted or lowered,
+//	R7.5  A single voter has neither. While topology, caches or versions are in doubt, nothing is deleted or lowered,
 //	      except a guard that blocks an upgrade.
 //	R7.2  The budget leaves at most one eviction, and none while a vote is missing, about to leave, or about to restart.
 //	R7.1  A guard runs on each node that hosts a voter, or a learner about to become one.
@@ -17,7 +19,7 @@ func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
 // DecideView is Decide for a Snapshot whose View exists already. It keeps and changes nothing of v.
 func DecideView(v *facts.View) Decision {
 	p := draft{View: v}
-	if p.Topology == facts.SingleReplica {
+	if !p.GuardsWanted() {
 		return p.withoutGuards()
 	}
 	p.readNodes()
@@ -115,16 +117,21 @@ func (p *draft) doubtOfOwners() reason.Finding {
 }
 
 // withoutGuards: rule R7.5, a single replica has neither guards nor a budget; but like everything else they are not
-// deleted while an upgrade is under way, or while the guards are not known.
+// deleted while an upgrade is under way, or while the guards are not known. Beside a learner, they are also kept
+// while it is not known whether that learner is about to vote.
 func (p *draft) withoutGuards() Decision {
 	why := reason.Finding{Reason: reason.SingleReplicaNeedsNoGuard}
-	certain := p.GuardList.Holds() && p.VersionCurrent.Holds()
 	switch {
 	case !p.GuardList.Holds():
 		why.Reason = reason.GuardsUnknown
 	case !p.VersionCurrent.Holds():
 		why.Reason = reason.WaitingForUpgrade
+	case p.Learners > 0 && !p.Desired.Known():
+		why = reason.Finding{Reason: reason.DesiredReplicasUnknown, Subject: "the PodDisruptionBudget"}
+	case p.Learners > 0:
+		why = cmp.Or(p.doubt(), why)
 	}
+	certain := why.Reason == reason.SingleReplicaNeedsNoGuard
 	d := Decision{Budget: KeepBudget, MinAvailable: p.Budget.MinAvailable, Finding: why}
 	if certain && p.Budget.Present.Holds() {
 		d.Budget, d.MinAvailable = DeleteBudget, 0

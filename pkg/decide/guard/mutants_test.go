@@ -95,7 +95,7 @@ var mutantCases = []testCase{
 	},
 	{
 		name:  "R7.5 a single replica keeps its guards while it is not known whether an upgrade is under way",
-		world: edits(topology(facts.SingleReplica), version(facts.Unknown)),
+		world: edits(topology(facts.SingleReplica), world.MemberGone(b, c), version(facts.Unknown)),
 		min:   2, says: finding(reason.WaitingForUpgrade),
 		pods: lines(
 			refuses(remove, a, reason.WaitingForUpgrade),
@@ -266,7 +266,7 @@ func TestABudgetOfNoneIsMadeAllTheSame(t *testing.T) {
 }
 
 func TestABudgetThatGoesAsksForNothing(t *testing.T) {
-	if got := guard.Decide(world.New(topology(facts.SingleReplica))); got.Budget != guard.DeleteBudget || got.MinAvailable != 0 {
+	if got := guard.Decide(world.New(topology(facts.SingleReplica), world.MemberGone(b, c))); got.Budget != guard.DeleteBudget || got.MinAvailable != 0 {
 		t.Errorf("got %s %d, want %s 0", got.Budget, got.MinAvailable, guard.DeleteBudget)
 	}
 }

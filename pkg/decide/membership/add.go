@@ -100,17 +100,17 @@ func podWaitsToJoin(node *facts.Node) reason.Finding {
 // formerGuardIsGone: the guard of a member that was removed here would be ready as soon as the learner runs, before the budget
 // counts it, and a drain could take a vote (invariant I10). It is deleted by rule R7.4.
 func (p *draft) formerGuardIsGone(node string) reason.Finding {
-	unknown := !p.GuardList.Holds() && p.Topology != facts.SingleReplica
+	unknown := !p.GuardList.Holds() && p.GuardsWanted()
 	if unknown || slices.ContainsFunc(p.SortedGuards, func(g *facts.Guard) bool { return string(g.Node) == node && !g.Deleting }) {
 		return reason.Finding{Reason: reason.WaitingForFormerGuard, Subject: node}
 	}
 	return reason.Finding{}
 }
 
-// membersBearAdd: one joining member at a time, and only while every voter is healthy.
+// membersBearAdd: one joining member at a time (but see rule R5.7), and only while every voter is healthy.
 func (p *draft) membersBearAdd(name string) reason.Finding {
 	for _, m := range p.SortedMembers {
-		if m.Learner {
+		if m.Learner && !(m.IsHealthy() && p.takesSecondLearner()) {
 			return reason.Finding{Reason: reason.WaitingForOtherLearner, Subject: name, Other: m.Label()}
 		}
 		if !m.Started {

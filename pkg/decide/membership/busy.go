@@ -9,7 +9,7 @@ import (
 // Rests reports whether nothing is under way behind a Reason for not adding or promoting: a spare learner may stay one for
 // ever, and a node that is about to go gets no member.
 func Rests(r reason.Reason) bool {
-	return r == reason.EnoughVoters || r == reason.MachineDeleting || r == reason.NodeDeleting
+	return r == reason.EnoughVoters || r == reason.SingleNodeKeepsOneVoter || r == reason.MachineDeleting || r == reason.NodeDeleting
 }
 
 // Busy says what changes the members or is about to; the zero Finding for nothing. A defragmentation waits for it (rule R18.2),

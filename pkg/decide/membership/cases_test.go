@@ -365,9 +365,10 @@ var scalingCases = []testCase{
 		want:  adds(d, reason.AddingLearner),
 	},
 	{
-		name:  "A7 a learner waits while the voters are one more than desired",
-		world: edits(world.Voter(d), world.Learner(e)),
-		want:  waits(e, reason.EnoughVoters),
+		name:   "A7 a learner waits while the voters are one more than desired",
+		world:  edits(world.Voter(d), world.Learner(e)),
+		want:   waits(e, reason.EnoughVoters),
+		warned: evenVoters,
 	},
 	{
 		name:    "A8 a single voter grows by a learner",
@@ -409,6 +410,7 @@ var scalingCases = []testCase{
 		world:   edits(world.MemberGone(a), world.NodeGone(a), world.MachineGone(a)),
 		want:    waits("", reason.WaitingForNode),
 		message: "etcd has 2 of 3 voting members, and no node is ready to join",
+		warned:  evenVoters,
 	},
 	{
 		name:    "A10 a member whose address changed is neither updated in place nor added beside itself",

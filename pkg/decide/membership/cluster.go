@@ -14,11 +14,8 @@ func (p *draft) warnOfCluster() {
 	for _, alarm := range p.strayAlarms() {
 		p.warn(Target{}, alarm)
 	}
-	// Machines are created on purpose, as spares or ahead of a replacement. But a single node that grows must not rest at two
-	// voters, where the loss of either stops etcd.
-	restsAtTwo := p.Voters == 2 && !slices.ContainsFunc(p.SortedMachines, func(m *facts.Machine) bool { return m.Deleting })
-	worrying := p.MachineAPI.Fails() || restsAtTwo && p.Desired.Replicas == 1
-	if surplus := p.surplusNodes(); surplus.Reason != "" && p.Desired.Known() && worrying {
+	// Machines are created on purpose, as spares or ahead of a replacement.
+	if surplus := p.surplusNodes(); surplus.Reason != "" && p.Desired.Known() && p.MachineAPI.Fails() {
 		p.warn(Target{}, surplus)
 	}
 }

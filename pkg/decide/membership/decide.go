@@ -84,6 +84,7 @@ func (p *draft) decide() Decision {
 	p.considerPromotions()
 	p.considerAdds()
 	d := p.choose()
+	p.warnOfEvenVoters(&d)
 	d.Endpoints = p.plan
 	return d
 }

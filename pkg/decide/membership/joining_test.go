@@ -190,9 +190,9 @@ var promotionCases = []testCase{
 		want:  promotes(d, reason.PromotingLearner),
 	},
 	{
-		name:  "R5.2 a single replica has no guard that its second voter could wait for",
+		name:  "R5.7 a single replica gives no second vote to a spare learner",
 		world: edits(singleReplica(), world.MemberGone(c), learner(b), world.GuardGone(a, b, c)),
-		want:  promotes(b, reason.PromotingLearner),
+		want:  waits(b, reason.SingleNodeKeepsOneVoter),
 	},
 	{
 		name:  "R5.2 a learner without a machine is not promoted",
@@ -214,6 +214,7 @@ var promotionCases = []testCase{
 		world:   edits(world.Voter(d), world.Learner(e)),
 		want:    waits(e, reason.EnoughVoters),
 		message: "learner node-e is not promoted: etcd has 4 voters, and the limit is 4",
+		warned:  evenVoters,
 	},
 	{
 		name:    "R5.2 a voter that has not started counts as a voter, and is not healthy",

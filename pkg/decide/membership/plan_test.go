@@ -40,7 +40,7 @@ func TestADeadLearnerDoesNotGoBeforeAnEarlierOne(t *testing.T) {
 }
 
 func TestASingleReplicaWaitsForNoFormerGuard(t *testing.T) {
-	s := world.New(world.Waiting(d), world.Deleting(a))
+	s := world.New(world.MemberGone(b, c), world.Deleting(a))
 	s.Topology, s.GuardList, s.Guards = facts.SingleReplica, facts.Unknown, nil
 	if got := membership.Decide(s); got.Action != membership.AddLearner {
 		t.Errorf("%s: %s", got.Action, got.Message())

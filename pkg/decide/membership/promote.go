@@ -20,23 +20,27 @@ func (p *draft) considerPromotions() {
 		if m.StalledFor >= deadAfterRestart {
 			p.warn(t, about(m, reason.LearnerStalled))
 		}
-		no := firstObjection(m,
-			learnerMayVote,
-			p.noStrayAlarm,
-			p.promotionKeepsSize,
-			p.votersBearPromotion,
-			unresolved,
-			p.learnerMachineStays,
-			p.learnerNodeStays,
-			p.learnerCaughtUp,
-		)
-		if no.Reason != "" {
+		if no := firstObjection(m, p.judgePromotion, p.thirdCanFollow); no.Reason != "" {
 			p.refuse(PromoteLearner, t, no)
 			continue
 		}
 		p.allow(candidate{Action: PromoteLearner, Target: t, member: m,
 			Finding: reason.Finding{Reason: reason.PromotingLearner, Subject: m.Label(), Have: p.Voters + 1}})
 	}
+}
+
+// judgePromotion returns the first objection of rule R5.2.
+func (p *draft) judgePromotion(m *facts.HostedMember) reason.Finding {
+	return firstObjection(m,
+		learnerMayVote,
+		p.noStrayAlarm,
+		p.promotionKeepsSize,
+		p.votersBearPromotion,
+		unresolved,
+		p.learnerMachineStays,
+		p.learnerNodeStays,
+		p.learnerCaughtUp,
+	)
 }
 
 // learnerMayVote: started, healthy in this pass, without any alarm.

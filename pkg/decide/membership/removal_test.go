@@ -590,7 +590,8 @@ var orphanCases = []testCase{
 		name: "R2.3 without a functional Machine API no healthy voter is removed through a machine",
 		world: edits(world.Voter(d), world.Deleting(a),
 			world.Facts(func(s *facts.Snapshot) { s.MachineAPI = facts.False })),
-		want: waits("", reason.MembershipAsExpected),
+		want:   waits("", reason.MembershipAsExpected),
+		warned: evenVoters,
 	},
 }
 

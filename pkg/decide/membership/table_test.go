@@ -70,6 +70,9 @@ func promotes(h world.Host, r reason.Reason) line {
 	return statement(promote, h, r)
 }
 func waits(h world.Host, r reason.Reason) line { return statement(wait, h, r) }
+
+var evenVoters = []line{{reason: reason.EvenNumberOfVoters}}
+
 func warns(h world.Host, r reason.Reason) line { return statement("", h, r) }
 
 func adds(h world.Host, r reason.Reason) line { return refuses(add, h, r) }

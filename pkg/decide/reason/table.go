@@ -8,6 +8,7 @@ type Rule string
 // The rules that decisions cite.
 const (
 	R1_3  Rule = "R1.3"
+	R1_5  Rule = "R1.5"
 	R2_2  Rule = "R2.2"
 	R2_3  Rule = "R2.3"
 	R3    Rule = "R3"
@@ -22,6 +23,7 @@ const (
 	R5_2  Rule = "R5.2"
 	R5_3  Rule = "R5.3"
 	R5_5  Rule = "R5.5"
+	R5_7  Rule = "R5.7"
 	R6    Rule = "R6"
 	R6_1  Rule = "R6.1"
 	R6_2  Rule = "R6.2"
@@ -90,6 +92,7 @@ const (
 	AlarmOfRemovedMember     Reason = "AlarmOfRemovedMember"
 	MemberOfAnotherCluster   Reason = "MemberOfAnotherCluster"
 	TooManyControlPlaneNodes Reason = "TooManyControlPlaneNodes"
+	EvenNumberOfVoters       Reason = "EvenNumberOfVoters"
 )
 
 // Membership: what is done.
@@ -143,6 +146,8 @@ const (
 	LearnerHasAlarm            Reason = "LearnerHasAlarm"
 	LearnerStalled             Reason = "LearnerStalled"
 	EnoughVoters               Reason = "EnoughVoters"
+	SingleNodeKeepsOneVoter    Reason = "SingleNodeKeepsOneVoter"
+	WaitingForThirdMember      Reason = "WaitingForThirdMember"
 	VoterNotHealthy            Reason = "VoterNotHealthy"
 	NodeHasNoMachine           Reason = "NodeHasNoMachine"
 	MachineDeleting            Reason = "MachineDeleting"
@@ -446,6 +451,10 @@ var Entries = []Entry{
 		Message: "the cluster has {have} control-plane nodes, but {need} are desired",
 		Unblock: "look for workers with a node-role.kubernetes.io/master or control-plane label in `oc get nodes`; to grow the " +
 			"control plane, raise the desired number of replicas (docs/replace-machine.md#scale)", DegradedAfter: 60 * time.Minute},
+	{Reason: EvenNumberOfVoters, Rule: R1_5, Group: "Facts",
+		Message: "etcd has an even number of voters: {have} tolerate no more failures than {need}",
+		Unblock: "unless a replacement is under way, add or remove one control-plane node; to change the desired number, set " +
+			"{other} (docs/replace-machine.md#scale)"},
 	{Reason: MembershipAsExpected, Rule: R5, Group: "Membership: what is done",
 		Message: "{have} of {need} voters are healthy, and no member is waiting to join or leave",
 		Unblock: Nothing},
@@ -594,6 +603,14 @@ var Entries = []Entry{
 		Message: "learner {subject} is not promoted: etcd has {have} voters, and the limit is {need}",
 		Unblock: "a spare learner needs no action; to grow the control plane, raise the desired number of replicas " +
 			"(docs/replace-machine.md#scale)"},
+	{Reason: SingleNodeKeepsOneVoter, Rule: R5_7, Group: "Membership: promotions and adds that wait",
+		Message: "learner {subject} is not promoted: one voter is desired, and etcd with two stops when either fails",
+		Unblock: "a spare learner needs no action; to grow to three voters, add a third control-plane node, and remove any " +
+			"controlPlane.replicas from spec.unsupportedConfigOverrides (docs/replace-machine.md#scale)"},
+	{Reason: WaitingForThirdMember, Rule: R5_7, Group: "Membership: promotions and adds that wait",
+		Message: "learner {subject} is not promoted until a third member can follow at once: etcd with two voters stops when either fails",
+		Unblock: "check the third control-plane node with `oc get nodes` and `oc get pods -n openshift-etcd -o wide`; if there " +
+			"is none, add it", DegradedAfter: 60 * time.Minute},
 	{Reason: VoterNotHealthy, Rule: R5_1, Group: "Membership: promotions and adds that wait",
 		Message:    "{subject} cannot join while voter {other} is not healthy",
 		Unblock:    "check the node and the etcd pod of {other} with `oc get pods -n openshift-etcd -o wide`",
@@ -644,7 +661,7 @@ var Entries = []Entry{
 		Unblock:       "start the host of {other} at its own new address, or give {subject} an address that no member has",
 		DegradedAfter: 5 * time.Minute},
 	{Reason: WaitingForGuard, Rule: R5_2, Group: "Membership: promotions and adds that wait",
-		Message: "learner {subject} is waiting for its guard pod on node {other} to become ready",
+		Message: "learner {subject} is waiting for the guard pod on node {other} to become ready",
 		Unblock: "check `oc describe pod -n openshift-etcd etcd-guard-{other}`", DegradedAfter: 10 * time.Minute},
 	{Reason: AppliedIndexUnknown, Rule: R5_2, Group: "Membership: promotions and adds that wait",
 		Message: "learner {subject} cannot be promoted because {other} did not report its applied index",

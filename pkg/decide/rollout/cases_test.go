@@ -772,13 +772,13 @@ var topologyCases = []testCase{
 		step:    installsWithoutGate(a),
 	},
 	{
-		name: "R8.2 a single member installs new revisions without waiting although the member list is unknown, the first node first",
-		world: edits(latest(2, a), topology(facts.SingleReplica),
+		name: "R8.2 a single member installs new revisions without waiting although the member list is unknown",
+		world: edits(gone(b), gone(c), latest(2), topology(facts.SingleReplica),
 			fact(func(s *facts.Snapshot) { s.MemberList, s.Members = facts.Unknown, nil })),
 		create:  allowed(reason.SingleReplicaRollout),
-		install: permits(allowedOn(b, reason.SingleReplicaRollout), allowedOn(c, reason.SingleReplicaRollout)),
+		install: permits(allowedOn(a, reason.SingleReplicaRollout)),
 		stable:  facts.False,
-		step:    installsWithoutGate(b),
+		step:    installsWithoutGate(a),
 	},
 	{
 		name:    "R8.2 two nodes roll before the hand-over while both voters are healthy",

@@ -130,8 +130,8 @@ func bootstrapsElsewhere(m *facts.HostedMember, node *facts.Node) bool {
 		node != nil && node.Present.Holds() && len(node.Addresses) > 0 && !node.AddressUnreadable && !facts.Share(node.Addresses, m.PeerAddresses)
 }
 
-// singleReplica: no gate at all (rule R8.2).
-func (p *draft) singleReplica() bool { return p.Topology == facts.SingleReplica }
+// singleReplica: a single voter has no peers to protect, so it installs at once (rule R8.2).
+func (p *draft) singleReplica() bool { return p.Single() }
 
 // needsAll: with two voters no one can be spared, and the unsafe override asks for no quorum; then every voter must be
 // healthy and nothing else in flight (rule R8.2).

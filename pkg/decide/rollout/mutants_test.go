@@ -63,17 +63,6 @@ var mutantCases = []testCase{
 		stable: facts.False,
 	},
 	{
-		name:   "R8.2 with a single replica the leader restarts last as well",
-		world:  edits(topology(facts.SingleReplica), world.MachineGone(c), forgotten(c), latest(2, b)),
-		create: allowed(reason.SingleReplicaRollout),
-		install: permits(
-			allowedOn(a, reason.SingleReplicaRollout),
-			allowedOn(c, reason.SingleReplicaRollout),
-		),
-		step:   installsWithoutGate(c),
-		stable: facts.False,
-	},
-	{
 		name:    "R8.2 no drain is held back for an install on a Node that is gone",
 		world:   edits(latest(2, b, c), target(a, 2), world.Node(a, func(n *facts.Node) { *n = facts.Node{Name: n.Name, Present: facts.False} })),
 		create:  allowed(reason.RevisionRepairs),

@@ -47,6 +47,9 @@ func TestTheUnsafeOverrideRestartsNoNeededVoterWhileAClusterGrowsBack(t *testing
 		if test.waits {
 			want.Answer, want.Reason = rollout.MustWait, reason.InstallWaitsForGrowth
 		}
+		if s.Desired.Replicas == 1 {
+			want.Reason = reason.SingleReplicaRollout
+		}
 		if got := toldToA(s); got.Answer != want.Answer || got.Reason != want.Reason {
 			t.Errorf("%s: got %s for %s, want %s for %s", name, got.Answer, got.Reason, want.Answer, want.Reason)
 		}

@@ -313,7 +313,10 @@ func keeping(minAvailable int) world.Edit {
 // noBudget takes the budget away.
 func noBudget(w *world.World) { w.Budget = facts.Budget{Present: facts.False} }
 
-func singleReplica(w *world.World) { w.Topology = facts.SingleReplica }
+func singleReplica(w *world.World) {
+	w.Topology = facts.SingleReplica
+	world.MemberGone(world.B, world.C)(w)
+}
 
 func outdated(hosts ...world.Host) world.Edit {
 	return func(w *world.World) {

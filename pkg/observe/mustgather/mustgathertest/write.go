@@ -158,6 +158,9 @@ func (w *writer) etcdStatus() object {
 	if w.s.ExternalEtcd != facts.Unknown {
 		conditions = append(conditions, object{"type": "ExternalEtcdHasCompletedTransition", "status": title(w.s.ExternalEtcd)})
 	}
+	if w.s.Grown {
+		conditions = append(conditions, object{"type": "EtcdGrownFromSingleNode", "status": "True"})
+	}
 	status["conditions"] = conditions
 	nodes := []object{}
 	for _, n := range w.s.NodeStatuses {

@@ -1,0 +1,40 @@
+package size
+
+import (
+	"context"
+
+	operatorv1 "github.com/openshift/api/operator/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
+)
+
+const (
+	// Name is the controller's name and its field manager.
+	Name = "SizeController"
+
+	evenCondition = "EtcdVoterCountEven"
+)
+
+// New returns the controller.
+func New() pass.Controller {
+	nothing := func(context.Context, *pass.Pass) pass.Result { return pass.Result{} }
+	return pass.Controller{Name: Name, Act: nothing, Conditions: conditions}
+}
+
+// conditions leaves both conditions as they are unless the pass has read the members and the etcd resource.
+func conditions(p *pass.Pass, _, _ []pass.Line) []operatorv1.OperatorCondition {
+	if !p.Snapshot.MemberList.Holds() || !p.Objects.Etcd.Exists.Holds() {
+		return nil
+	}
+	var even, grown []pass.Line
+	if f := membership.EvenVoters(facts.NewView(&p.Snapshot)); f.Reason != "" {
+		even = pass.Say(f)
+	}
+	if p.Snapshot.Grown {
+		grown = []pass.Line{{Reason: "Grown", Text: "etcd has grown from a single node: 3 voters are desired, although the install-config says 1"}}
+	}
+	return []operatorv1.OperatorCondition{pass.Condition(evenCondition, even), pass.Condition(observe.GrownCondition, grown)}
+}

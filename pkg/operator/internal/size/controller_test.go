@@ -1,0 +1,64 @@
+package size
+
+import (
+	"strings"
+	"testing"
+
+	operatorv1 "github.com/openshift/api/operator/v1"
+	"github.com/openshift/library-go/pkg/operator/v1helpers"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
+)
+
+func conditionsOf(edits ...world.Edit) []operatorv1.OperatorCondition {
+	p := pass.Pass{Decisions: decide.About(world.New(edits...))}
+	p.Objects.Etcd = observe.Found(&operatorv1.Etcd{})
+	return New().Conditions(&p, nil, nil)
+}
+
+func TestAnEvenNumberIsReportedWithTheSetting(t *testing.T) {
+	if !v1helpers.IsOperatorConditionFalse(conditionsOf(), evenCondition) {
+		t.Errorf("three voters: %+v", conditionsOf())
+	}
+	got := v1helpers.FindOperatorCondition(conditionsOf(world.Voter(world.D)), evenCondition)
+	if got.Status != operatorv1.ConditionTrue || !strings.Contains(got.Message, "controlPlane.replicas") {
+		t.Errorf("four voters: %+v", got)
+	}
+}
+
+func TestAPassThatCannotReadKeepsTheConditions(t *testing.T) {
+	if got := conditionsOf(func(w *world.World) { w.MemberList = facts.Unknown }); got != nil {
+		t.Errorf("without the members: %+v", got)
+	}
+	if got := New().Conditions(&pass.Pass{Decisions: decide.About(world.New())}, nil, nil); got != nil {
+		t.Errorf("without the etcd resource: %+v", got)
+	}
+}
+
+// The condition that one operator writes is all that the next one knows of the growth.
+func TestGrowthIsRemembered(t *testing.T) {
+	desired := func(memory *observe.Memory, conditions []operatorv1.OperatorCondition) int {
+		etcd := &operatorv1.Etcd{}
+		etcd.Spec.ObservedConfig = runtime.RawExtension{Raw: []byte(`{"controlPlane":{"replicas":1}}`)}
+		etcd.Status.Conditions = conditions
+		objects := observe.Objects{Etcd: observe.Found(etcd)}
+		objects.ControlPlaneMachineSet.Exists = facts.False
+		s, _ := observe.Snapshot(observe.Pass{Objects: objects}, memory)
+		return s.Desired.Replicas
+	}
+	memory := observe.ElapsedMemory()
+	if got := desired(memory, conditionsOf()); got != 1 {
+		t.Errorf("before the growth %d are desired", got)
+	}
+	if got := desired(memory, conditionsOf(func(w *world.World) { w.Grown = true })); got != 3 {
+		t.Errorf("after the growth %d are desired", got)
+	}
+	if got := desired(memory, nil); got != 3 {
+		t.Errorf("with a cache that lacks the condition %d are desired", got)
+	}
+}
