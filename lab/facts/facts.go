@@ -107,7 +107,9 @@ type Machine struct {
 	Node      string   `json:"node,omitempty" expr:"node"`
 	Addresses []string `json:"addresses,omitempty" expr:"addresses"`
 	UID       string   `json:"uid" expr:"uid"`
-	Exists    bool     `json:"-" expr:"exists"`
+	// Authority is MachineAPI, Migrating or ClusterAPI; empty in a lab without Cluster API.
+	Authority string `json:"authority,omitempty" expr:"authority"`
+	Exists    bool   `json:"-" expr:"exists"`
 }
 
 // ControlPlane reports whether the Machine may host a member.

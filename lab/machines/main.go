@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/openshift/cluster-etcd-operator/lab/machines/provider"
+	"github.com/openshift/cluster-etcd-operator/lab/machines/twins"
 )
 
 // majorVersion is that of the release that the lab pretends to be.
@@ -29,6 +30,8 @@ const majorVersion = 5
 
 // namespace is where Machines live.
 const namespace = "openshift-machine-api"
+
+var clusterAPI = flag.Bool("cluster-api", false, "let Machines migrate to Cluster API")
 
 func main() {
 	// controller-runtime has a flag --kubeconfig of its own.
@@ -61,10 +64,18 @@ func run(ctx context.Context) error {
 	if err := machinev1.Install(mgr.GetScheme()); err != nil {
 		return fmt.Errorf("register types: %w", err)
 	}
-	// Registered and left off: Machines are reconciled here and nowhere else.
+	// Without Cluster API the gate is off: Machines are reconciled here and nowhere else.
 	gates := feature.DefaultMutableFeatureGate
 	if _, err := librarygates.NewFeatureGateOptions(gates, majorVersion, features.SelfManaged, features.FeatureGateMachineAPIMigration); err != nil {
 		return fmt.Errorf("register feature gates: %w", err)
+	}
+	if *clusterAPI {
+		if err := gates.SetFromMap(map[string]bool{string(features.FeatureGateMachineAPIMigration): true}); err != nil {
+			return fmt.Errorf("enable the migration: %w", err)
+		}
+		if err := twins.Add(mgr); err != nil {
+			return fmt.Errorf("add the stand-ins for Cluster API: %w", err)
+		}
 	}
 	if err := machine.AddWithActuator(mgr, provider.New(mgr.GetClient()), gates); err != nil {
 		return fmt.Errorf("add machine controller: %w", err)

@@ -44,6 +44,7 @@ var fromCache = metav1.ListOptions{ResourceVersion: "0"}
 // watched holds what is followed with watches. Listing it all twice a second took a quarter of a lab's processor time.
 type watched struct {
 	machines, sets, etcd, operator followed[unstructured.Unstructured]
+	clusterAPI                     followed[unstructured.Unstructured]
 	nodes                          followed[corev1.Node]
 	guards                         followed[corev1.Pod]
 	budgets                        followed[policyv1.PodDisruptionBudget]
@@ -120,7 +121,7 @@ func (o *Observer) askObjects(life context.Context, f *facts.Facts) error {
 	f.EtcdConditions, f.OperatorConditions = conditionsOf(etcd, "cluster"), conditionsOf(operator, "etcd")
 	f.Revision, f.Revisions = revisionsOf(etcd)
 	f.Desired = desired(config.Items, sets)
-	return nil
+	return o.joinClusterAPI(life, f)
 }
 
 func machineOf(item unstructured.Unstructured) facts.Machine {
@@ -133,6 +134,7 @@ func machineOf(item unstructured.Unstructured) facts.Machine {
 		Name: item.GetName(), Role: item.GetLabels()[roleLabel], Phase: phase, Node: node,
 		Deleting: item.GetDeletionTimestamp() != nil, UID: string(item.GetUID()),
 	}
+	m.Authority, _, _ = unstructured.NestedString(item.Object, "status", "authoritativeAPI")
 	for _, hook := range hooks {
 		fields, _ := hook.(map[string]any)
 		name, _ := fields["name"].(string)

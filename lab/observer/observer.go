@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"k8s.io/client-go/dynamic"
@@ -42,6 +43,9 @@ type Settings struct {
 
 // Observer samples a lab.
 type Observer struct {
+	// clusterAPI is set once the lab is known to have Cluster API.
+	clusterAPI atomic.Bool
+
 	settings  Settings
 	addresses []string
 	watched   watched

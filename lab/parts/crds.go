@@ -44,11 +44,16 @@ func collectCRDs(ctx context.Context, repository, target string) error {
 }
 
 func findAPI(ctx context.Context, repository string) (string, error) {
-	command := exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Dir}}", "github.com/openshift/api")
-	command.Dir = filepath.Join(repository, "lab")
+	return findModule(ctx, filepath.Join(repository, "lab"), "github.com/openshift/api")
+}
+
+// findModule returns the directory of a module that the one in dir requires.
+func findModule(ctx context.Context, dir, module string) (string, error) {
+	command := exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Dir}}", module)
+	command.Dir = dir
 	output, err := command.Output()
 	if err != nil {
-		return "", fmt.Errorf("find the module github.com/openshift/api: %w", err)
+		return "", fmt.Errorf("find the module %s: %w", module, err)
 	}
 	return strings.TrimSpace(string(output)), nil
 }

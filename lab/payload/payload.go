@@ -73,6 +73,23 @@ func (i *Installer) Install(ctx context.Context, cluster Cluster) error {
 	if err != nil {
 		return err
 	}
+	if err := i.define(ctx, definitions); err != nil {
+		return err
+	}
+	rest, err := i.instances(cluster)
+	if err != nil {
+		return err
+	}
+	for _, object := range rest {
+		if err := i.Create(ctx, object); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// define creates CRDs, and returns when they are served.
+func (i *Installer) define(ctx context.Context, definitions []*unstructured.Unstructured) error {
 	for _, definition := range definitions {
 		unstructured.RemoveNestedField(definition.Object, "status")
 	}
@@ -86,19 +103,7 @@ func (i *Installer) Install(ctx context.Context, cluster Cluster) error {
 			return i.waitServed(groupCtx, definition)
 		})
 	}
-	if err := group.Wait(); err != nil {
-		return err
-	}
-	rest, err := i.instances(cluster)
-	if err != nil {
-		return err
-	}
-	for _, object := range rest {
-		if err := i.Create(ctx, object); err != nil {
-			return err
-		}
-	}
-	return nil
+	return group.Wait()
 }
 
 // InstallNamespaces creates those of the manifests and no more: kubelets give up

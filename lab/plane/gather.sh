@@ -38,6 +38,9 @@ objects() {
   list openshift-etcd policy/v1 poddisruptionbudgets
   list openshift-machine-api machine.openshift.io/v1beta1 machines
   list openshift-machine-api machine.openshift.io/v1 controlplanemachinesets
+  if "${api[@]}" "$server/apis/cluster.x-k8s.io" 2>/dev/null | grep -q APIGroup; then
+    list openshift-cluster-api cluster.x-k8s.io/v1beta2 machines
+  fi
   list openshift-etcd-operator core/v1 pods
   list openshift-kube-apiserver core/v1 configmaps
   list kube-system core/v1 configmaps

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"time"
 
@@ -39,10 +40,16 @@ func (p *Plane) startMachines(ctx context.Context) error {
 	if err := p.start(&child{
 		name:        "machine-controllers",
 		program:     "labmachines",
-		arguments:   []string{"-kubeconfig=" + p.kubeconfig()},
+		arguments:   []string{"-kubeconfig=" + p.kubeconfig(), fmt.Sprintf("-cluster-api=%t", p.options.ClusterAPI)},
 		environment: []string{"GOGC=50"},
 	}, p.fail); err != nil {
 		return err
+	}
+	if p.options.ClusterAPI {
+		controller := &child{name: "cluster-api", program: "labclusterapi", arguments: []string{"-kubeconfig=" + p.kubeconfig()}}
+		if err := p.start(controller, p.fail); err != nil {
+			return err
+		}
 	}
 	for _, host := range p.withMachine() {
 		if err := p.installer.Create(ctx, machineOf(host)); err != nil {
@@ -64,6 +71,18 @@ func (p *Plane) startMachines(ctx context.Context) error {
 		}
 		return running == p.options.ControlPlanes+p.options.Workers, fmt.Sprintf("%d of %d machines are Running", running, p.options.ControlPlanes+p.options.Workers)
 	})
+}
+
+// installClusterAPI does nothing in a lab without it.
+func (p *Plane) installClusterAPI(ctx context.Context) error {
+	if !p.options.ClusterAPI {
+		return nil
+	}
+	kubeconfig, err := os.ReadFile(p.kubeconfig())
+	if err != nil {
+		return fmt.Errorf("read the kubeconfig for Cluster API: %w", err)
+	}
+	return p.installer.InstallClusterAPI(ctx, kubeconfig)
 }
 
 // withMachine are the hosts that have one.

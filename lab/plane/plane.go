@@ -100,6 +100,8 @@ type Options struct {
 	Fsync bool
 	// MachineSet runs the operator of ControlPlaneMachineSets, too.
 	MachineSet bool
+	// ClusterAPI runs the Machine controller of Cluster API, and lets Machines migrate to it.
+	ClusterAPI bool
 	// APIServerOperator has the API server follow the certificates of etcd.
 	APIServerOperator bool
 	// Bootstrap begins the cluster on a bootstrap host, as OpenShift's installer does. The lab
@@ -551,6 +553,9 @@ func (p *Plane) adminConfig() (*rest.Config, error) {
 func (p *Plane) createObjects(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, objectDeadline, errors.New("objects were not created in time"))
 	defer cancel()
+	if err := p.installClusterAPI(ctx); err != nil {
+		return err
+	}
 	if err := p.installer.Install(ctx, p.cluster()); err != nil {
 		return err
 	}

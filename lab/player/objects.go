@@ -192,6 +192,13 @@ func (p *Player) strip(ctx context.Context, name, manager string) error {
 		if err != nil {
 			return err
 		}
+		if api, _, _ := unstructured.NestedString(machine.Object, "status", "authoritativeAPI"); api == "ClusterAPI" {
+			const key = ".delete.hook.machine.cluster.x-k8s.io/" + facts.Hook
+			patch := `{"metadata":{"annotations":{"pre-drain` + key + `":null,"pre-terminate` + key + `":null}}}`
+			_, err := p.dynamic.Resource(observer.ClusterAPIMachines).Namespace(observer.ClusterAPINamespace).
+				Patch(ctx, name, types.MergePatchType, []byte(patch), metav1.PatchOptions{FieldManager: manager})
+			return err
+		}
 		hooks, _, err := unstructured.NestedSlice(machine.Object, "spec", "lifecycleHooks", "preDrain")
 		if err != nil {
 			return fmt.Errorf("read the hooks of %s: %w", name, err)

@@ -27,6 +27,8 @@ type Scenario struct {
 	PrivateEtcd bool `yaml:"private-etcd"`
 	// MachineSet runs the operator of ControlPlaneMachineSets.
 	MachineSet bool `yaml:"machine-set"`
+	// ClusterAPI runs the Machine controller of Cluster API. A Machine migrates when its spec.authoritativeAPI changes.
+	ClusterAPI bool `yaml:"cluster-api"`
 	// APIServerOperator has the API server follow the certificates of etcd, as its own
 	// operator does: each change restarts it.
 	APIServerOperator bool `yaml:"api-server-operator"`

@@ -199,6 +199,20 @@
     begin: return decideLive(machine)
   # It may be back between two readings of the Machine. The operator's own record always shows it.
   breaks: gains the hook, and is deleting
+- scenario: cluster-api
+  rule: R4.9
+  about: a Machine gets no pre-terminate hook, so nothing holds its host where Cluster API skips the drain
+  changes:
+  - function: pkg/observe.Objects.InClusterAPI
+    begin: return false
+  breaks: the Machine stays while its member votes
+- scenario: cluster-api-escape-hatch
+  rule: R4.3
+  about: the hooks come back to a deleting Machine of Cluster API
+  changes:
+  - function: pkg/decide/hook.decideStripped
+    begin: return decideLive(machine)
+  breaks: gains the hook, and is deleting
 - scenario: two-addresses
   rule: R3
   about: only the first address of a Machine says which member it hosts

@@ -321,7 +321,7 @@ func (o *runOptions) makeOut() error {
 // playOne starts a lab, plays, ends the lab and judges.
 // lab says which programs are used.
 func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab session.Options, options runOptions) (oracle.Verdict, error) {
-	if err := provideMachineSet(ctx, s.MachineSet); err != nil {
+	if err := provide(ctx, s.MachineSet, s.ClusterAPI); err != nil {
 		return oracle.Verdict{}, err
 	}
 	if s.NextEtcd != "" {
@@ -356,6 +356,7 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 	for _, family := range s.IPFamilies {
 		lab.Families = append(lab.Families, plane.Family(family))
 	}
+	lab.ClusterAPI = s.ClusterAPI
 	lab.MachineSet, lab.APIServerOperator, lab.CertificatesLive = s.MachineSet, s.APIServerOperator, time.Duration(s.CertificatesLive)
 	lab.Bootstrap, lab.Delayed, lab.FormerOperator = s.Bootstrap, s.Delayed, s.FormerOperator
 	lab.Fsync, lab.Keep = options.fsync, filepath.Join(folder, "lab")

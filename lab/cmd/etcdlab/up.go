@@ -51,6 +51,7 @@ starts build only what has changed.`,
 	flags.StringVar(&options.Operator, "operator-binary", "", "program to run as the operator, and to start again when it ends; its log is log/operator.log in the work folder")
 	flags.BoolVar(&options.PrivateEtcd, "private-etcd", false, "give the API server an etcd of its own, to watch what happens without quorum")
 	flags.BoolVar(&options.MachineSet, "machine-set", false, "run the operator of ControlPlaneMachineSets as well")
+	flags.BoolVar(&options.ClusterAPI, "cluster-api", false, "run the Machine controller of Cluster API as well")
 	flags.BoolVar(&options.Fsync, "fsync", false, "let etcd wait for the disk at each write, as in production; slower, and no fault of the lab can tell the difference")
 	return command
 }
@@ -82,14 +83,21 @@ func provideEtcd(ctx context.Context, options *session.Options, version string) 
 	return err
 }
 
-// provideMachineSet builds the operator of ControlPlaneMachineSets, which few labs
-// need, if there is a checkout to build from.
-func provideMachineSet(ctx context.Context, wanted bool) error {
+// provide builds the controllers that few labs need, if there is a checkout to build from.
+func provide(ctx context.Context, machineSet, clusterAPI bool) error {
 	repository, missing := parts.Repository()
-	if !wanted || missing != nil {
+	if missing != nil {
 		return nil
 	}
-	return parts.BuildMachineSet(ctx, repository, os.Stderr)
+	if machineSet {
+		if err := parts.BuildMachineSet(ctx, repository, os.Stderr); err != nil {
+			return err
+		}
+	}
+	if clusterAPI {
+		return parts.BuildClusterAPI(ctx, repository, os.Stderr)
+	}
+	return nil
 }
 
 func checkCounts(options session.Options) error {
@@ -135,7 +143,7 @@ func up(ctx context.Context, options session.Options, etcd string) error {
 	if err := provideEtcd(ctx, &options, etcd); err != nil {
 		return err
 	}
-	if err := provideMachineSet(ctx, options.MachineSet); err != nil {
+	if err := provide(ctx, options.MachineSet, options.ClusterAPI); err != nil {
 		return err
 	}
 	lab, err := claimed.Start(options)
