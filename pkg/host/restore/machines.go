@@ -18,8 +18,10 @@ import (
 
 // hostObject is a control-plane Node or Machine, as etcd stores it.
 type hostObject struct {
-	// kind is Node or Machine, and node the name of the host; empty for a Machine that has not booted yet.
+	// kind is Node, Machine or one of Cluster API, and node the name of the host; empty for a Machine that has not booted yet.
 	kind, name, node string
+	// infrastructure names the object, such as an AWSMachine, through which a Cluster API Machine has its host.
+	infrastructure string
 	// created tells objects of the same name apart. Restores keep it.
 	created int64
 	// value is empty in a change that deletes the object.
@@ -95,15 +97,15 @@ func hostChanges(restored, present controlPlane, self string) (map[string]hostOb
 	}
 	changes, rebuilt := map[string]hostObject{}, map[string]bool{}
 	for key, o := range present.objects {
-		if restored.objects[key].created != o.created {
+		if restored.objects[key].created != o.created && !twinIsRestored(restored, present, o) {
 			changes[key] = o
-			rebuilt[o.node] = rebuilt[o.node] || o.kind == "Machine"
+			rebuilt[o.node] = rebuilt[o.node] || o.kind != "Node"
 		}
 	}
 	for key, o := range restored.objects {
 		// An object that was deleted while its host lives comes back, unless another Machine stands for that host.
 		lives := exists[o.node] || slices.Contains(present.members, o.node)
-		if _, stays := present.objects[key]; !stays && (!lives || o.kind == "Machine" && rebuilt[o.node]) {
+		if _, stays := present.objects[key]; !stays && (!lives || o.kind != "Node" && rebuilt[o.node]) {
 			changes[key] = hostObject{kind: o.kind, name: o.name}
 		}
 	}
@@ -125,6 +127,7 @@ func (r *restoring) writeHostChanges(ctx context.Context, endpoint string) (err 
 func readControlPlane(ctx context.Context, path, self string) (controlPlane, error) {
 	c := controlPlane{objects: map[string]hostObject{}}
 	var identity backup.Contents
+	infrastructure := map[string]hostObject{}
 	err := database.Walk(ctx, path, func(bucket string, key, value []byte) error {
 		switch bucket {
 		case "members":
@@ -145,10 +148,12 @@ func readControlPlane(ctx context.Context, path, self string) (controlPlane, err
 				o.created = change.CreateRevision
 				c.objects[name] = o
 			}
+			noteInfrastructure(infrastructure, name, change.Value, change.CreateRevision)
 		}
 		return nil
 	})
 	c.uid = identity.SystemUID
+	c.addInfrastructure(infrastructure)
 	return c, err
 }
 
@@ -156,7 +161,7 @@ func readControlPlane(ctx context.Context, path, self string) (controlPlane, err
 func parseHostObject(key string, value []byte, self string) (hostObject, bool) {
 	found := hostKey.FindStringSubmatch(key)
 	if found == nil {
-		return hostObject{}, false
+		return parseClusterAPIMachine(key, value, self)
 	}
 	if found[1] == "minions" {
 		// Protobuf and JSON both have the label's name as it is.
@@ -173,15 +178,20 @@ func parseHostObject(key string, value []byte, self string) (hostObject, bool) {
 	if role := machine.Metadata.Labels["machine.openshift.io/cluster-api-machine-role"]; err != nil || role != "master" && role != "arbiter" {
 		return hostObject{}, false
 	}
+	value, err = keptMachine(value, machine.Status.NodeRef.Name == self)
+	return hostObject{kind: "Machine", name: found[2], node: machine.Status.NodeRef.Name, value: value}, err == nil
+}
+
+// keptMachine returns a Machine of either API as it is written to the restored data.
+func keptMachine(value []byte, ofThisHost bool) ([]byte, error) {
 	// The garbage collector would delete a Machine whose ControlPlaneMachineSet is not in the backup. One that is there
 	// adopts the Machine again.
 	fields := []string{"ownerReferences"}
-	if machine.Status.NodeRef.Name == self {
+	if ofThisHost {
 		// This host will have the only member, and the Machine's deletion hook may be gone already.
 		fields = append(fields, "deletionTimestamp", "deletionGracePeriodSeconds")
 	}
-	value, err = withoutMetadata(value, fields)
-	return hostObject{kind: "Machine", name: found[2], node: machine.Status.NodeRef.Name, value: value}, err == nil
+	return withoutMetadata(value, fields)
 }
 
 func withoutMetadata(value []byte, fields []string) ([]byte, error) {
