@@ -69,6 +69,18 @@ rules:
   resources: [clusteroperators/status]
   resourceNames: [etcd]
   verbs: [update]
+# Machines of Cluster API: their hooks, and events on them. The operator uses these only in openshift-cluster-api, and only
+# where Cluster API is served. They are not in a Role, because most clusters do not have that namespace.
+- apiGroups: [""]
+  resources: [namespaces]
+  resourceNames: [openshift-cluster-api]
+  verbs: [get]
+- apiGroups: [cluster.x-k8s.io]
+  resources: [machines]
+  verbs: [list, watch, patch]
+- apiGroups: [""]
+  resources: [events]
+  verbs: [create, patch]
 # Whoever asks for /metrics is asked about.
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]

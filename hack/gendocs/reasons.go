@@ -61,6 +61,9 @@ func remedy(e reason.Entry) string {
 	if e.WithoutMachines != "" {
 		text += ". **Without the Machine API:** " + e.WithoutMachines
 	}
+	if e.OnClusterAPI != "" {
+		text += ". **With Cluster API:** " + e.OnClusterAPI
+	}
 	if e.Destroys != 0 {
 		text += ". **Last resort:** " + strings.Replace(e.LastResort, "{destroy}", lastResorts[e.Destroys], 1)
 	}

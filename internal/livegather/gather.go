@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/openshift/cluster-etcd-operator/internal/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
@@ -109,6 +110,7 @@ func (c *Cluster) Gather(ctx context.Context) (*mustgather.Gathered, error) {
 			}
 		})
 	}
+	all.Go(func() { c.clusterAPIMachines(ctx, &found) })
 	all.Wait()
 	found.add("timestamp", []byte(time.Now().UTC().Truncate(time.Second).Format(time.RFC3339)+"\n"), nil)
 	tree, err := found.tree()
@@ -121,6 +123,18 @@ func (c *Cluster) Gather(ctx context.Context) (*mustgather.Gathered, error) {
 	}
 	cite(&gathered.Evidence, &found)
 	return gathered, nil
+}
+
+// clusterAPIMachines adds the Machines of Cluster API, if the cluster has any.
+func (c *Cluster) clusterAPIMachines(ctx context.Context, found *files) {
+	var body []byte
+	machines, err := clusterapi.Discover(ctx, c.Get)
+	if err == nil {
+		body, err = c.get(ctx, "/apis/"+machines.GroupVersion().String()+"/namespaces/"+clusterapi.Namespace+"/machines")
+	}
+	if !apierrors.IsNotFound(err) {
+		found.add("namespaces/"+clusterapi.Namespace+"/"+clusterapi.Group+"/machines.json", body, err)
+	}
 }
 
 // fromPods adds the logs of the etcd pods, and what etcdctl prints in them.

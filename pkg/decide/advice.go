@@ -13,7 +13,7 @@ import (
 func Advise(v *facts.View, f reason.Finding) reason.Finding {
 	f = membership.WithCause(v, f)
 	entry, _ := reason.Lookup(f.Reason)
-	f.Advice = reason.Advice{NoMachines: entry.WithoutMachines != "" && hasNoMachines(v)}
+	f.Advice = reason.Advice{NoMachines: entry.WithoutMachines != "" && hasNoMachines(v), ClusterAPI: namesClusterAPI(v, f)}
 	if entry.Destroys == 0 || f.Remedy != "" {
 		return f
 	}
@@ -32,6 +32,14 @@ func Advise(v *facts.View, f reason.Finding) reason.Finding {
 	}
 	f.Advice.Destroy = MayDestroy(v, loss, name)
 	return f
+}
+
+// namesClusterAPI reports whether a finding names a Machine of Cluster API. A migration is always described on the
+// Machine API's object, while the finding's member may have the name of another Machine.
+func namesClusterAPI(v *facts.View, f reason.Finding) bool {
+	return f.Reason != reason.WaitingForMigration && slices.ContainsFunc(v.SortedMachines, func(m *facts.Machine) bool {
+		return m.ClusterAPI && (string(m.Name) == f.Subject || string(m.Name) == f.Other)
+	})
 }
 
 func hasNoMachines(v *facts.View) bool {
@@ -109,7 +117,7 @@ func deletableHost(v *facts.View, node *facts.Node, machine *facts.Machine) reas
 	case node == nil && (machine == nil || machine.NodeRef != ""), node != nil && mayBeRepairable(node):
 	case inUse(v, node, machine):
 	case machine != nil && !machine.Deleting:
-		return reason.Target{Kind: reason.TargetMachine, Name: string(machine.Name)}
+		return reason.Target{Kind: reason.TargetMachine, Name: string(machine.Name), ClusterAPI: machine.ClusterAPI}
 	case machine == nil && node.Present.Holds() && !node.Deleting:
 		return reason.Target{Kind: reason.TargetNode, Name: string(node.Name)}
 	}
@@ -144,7 +152,7 @@ func surplusMachine(v *facts.View, name facts.MachineName) reason.Target {
 	if !unwanted || !hosting.Fails() || len(residents(v, nil, machine)) > 0 || inUse(v, v.Node(machine.NodeRef), machine) {
 		return reason.Target{}
 	}
-	return reason.Target{Kind: reason.TargetMachine, Name: string(name)}
+	return reason.Target{Kind: reason.TargetMachine, Name: string(name), ClusterAPI: machine.ClusterAPI}
 }
 
 // inUse reports whether a host has a member that is needed. An etcd that serves there without being listed counts too: the

@@ -147,6 +147,12 @@ func (b *builder) machines() []Machine {
 		for _, h := range m.OtherHooks {
 			row.OtherHooks = append(row.OtherHooks, OtherHook(h))
 		}
+		switch {
+		case m.Migrating:
+			row.AuthoritativeAPI = "Migrating"
+		case m.ClusterAPI:
+			row.AuthoritativeAPI = "ClusterAPI"
+		}
 		row.HeldBy = b.heldBy(m, row.HookOwner)
 		rows = append(rows, row)
 	}
@@ -154,9 +160,9 @@ func (b *builder) machines() []Machine {
 }
 
 func (b *builder) machineTroubles(name facts.MachineName) []string {
-	for i := range b.Objects.Machines.Items {
-		if m := &b.Objects.Machines.Items[i]; m.Name == string(name) {
-			return observe.MachineTroubles(m)
+	for _, m := range b.Objects.ControlPlaneMachines() {
+		if m.Name == string(name) {
+			return observe.MachineTroubles(&m)
 		}
 	}
 	return nil
@@ -164,8 +170,7 @@ func (b *builder) machineTroubles(name facts.MachineName) []string {
 
 // hookOwner is who owns the hook of a Machine that has the operator's name for it; empty where the operator does.
 func (b *builder) hookOwner(name facts.MachineName) Text {
-	for i := range b.Objects.Machines.Items {
-		m := &b.Objects.Machines.Items[i]
+	for _, m := range b.Objects.ControlPlaneMachines() {
 		for _, h := range m.Spec.LifecycleHooks.PreDrain {
 			if m.Name == string(name) && h.Name == observe.HookName && h.Owner != observe.HookOwner {
 				return Text(h.Owner)
@@ -192,6 +197,8 @@ func (b *builder) heldBy(m *facts.Machine, hookOwner Text) []string {
 	switch {
 	case m.Hook == facts.HookWrongOwner:
 		held = append(held, "preDrain hook EtcdQuorumOperator, whose owner is "+cmp.Or(string(hookOwner), "somebody else")+" and not etcd")
+	case m.Hook == facts.HookPresent && m.ClusterAPI:
+		held = append(held, "deletion hook EtcdQuorumOperator of etcd, in the annotations of the Cluster API Machine")
 	// The Machine API asks no hook of a Machine that is excluded from draining (rule R4.7).
 	case m.Hook == facts.HookPresent && !m.ExcludedFromDrain:
 		held = append(held, "preDrain hook EtcdQuorumOperator of etcd")

@@ -50,7 +50,7 @@ func isOurPod(pod corev1.Pod) bool {
 // withObjects completes what a reader has collected.
 func withObjects(e diagnosis.Evidence, o *observe.Objects) diagnosis.Evidence {
 	e.ClusterOperator, e.Etcd, e.Stock = o.ClusterOperator.Value, o.Etcd.Value, StockInCharge(o)
-	e.Nodes, e.OtherNodes, e.Machines, e.Pods = o.Nodes.Items, o.OtherNodes.Items, o.Machines.Items, o.Pods.Items
+	e.Nodes, e.OtherNodes, e.Machines, e.Pods = o.Nodes.Items, o.OtherNodes.Items, o.ControlPlaneMachines(), o.Pods.Items
 	e.Upgrading = o.ClusterVersion.Exists.Holds() && conditionIsTrue(o.ClusterVersion.Value.Status.Conditions, configv1.OperatorProgressing)
 	return e
 }

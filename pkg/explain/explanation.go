@@ -159,6 +159,8 @@ type Machine struct {
 	Deleting          bool       `json:"deleting"`
 	DeletionTimestamp *time.Time `json:"deletionTimestamp"`
 	Hook              string     `json:"hook"`
+	// AuthoritativeAPI is ClusterAPI or Migrating; it is left out for a Machine of the Machine API.
+	AuthoritativeAPI string `json:"authoritativeAPI,omitempty"`
 	// HookOwner is the owner of a hook in WrongOwner; null for others.
 	HookOwner  Text        `json:"hookOwner"`
 	OtherHooks []OtherHook `json:"otherHooks"`

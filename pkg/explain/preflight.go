@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	configv1 "github.com/openshift/api/config/v1"
-	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
@@ -104,7 +103,7 @@ func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, 
 		p.Against = append(p.Against, err.Error())
 	}
 	p.conditions(o, sound)
-	p.unsupported(o, &s)
+	p.unsupported(&s)
 	if o.Etcd.Exists.Holds() && Stopped(o.Etcd.Value.Spec.ManagementState) {
 		p.Against = append(p.Against, fmt.Sprintf("spec.managementState of the etcd resource is %s, so this operator would write nothing", o.Etcd.Value.Spec.ManagementState))
 	}
@@ -128,19 +127,9 @@ func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, 
 }
 
 // unsupported finds the kinds of cluster that this operator cannot run.
-func (p *Preflight) unsupported(o *observe.Objects, s *facts.Snapshot) {
+func (p *Preflight) unsupported(s *facts.Snapshot) {
 	if s.Topology == facts.DualReplica {
 		p.Against = append(p.Against, "of two nodes with fencing (topology DualReplica), Pacemaker runs etcd: this operator does not support that")
-	}
-	for i := range o.Machines.Items {
-		m := &o.Machines.Items[i]
-		for _, api := range []machinev1beta1.MachineAuthority{m.Status.AuthoritativeAPI, m.Spec.AuthoritativeAPI} {
-			if api == machinev1beta1.MachineAuthorityClusterAPI || api == machinev1beta1.MachineAuthorityMigrating {
-				p.Against = append(p.Against, fmt.Sprintf(
-					"control-plane Machine %s has authoritativeAPI %s, and this operator protects only Machines of the Machine API", m.Name, api))
-				break
-			}
-		}
 	}
 }
 
@@ -179,6 +168,9 @@ func (p *Preflight) rules(s facts.Snapshot) {
 	for _, machine := range now.Hooks.Machines {
 		if machine.Action != hook.None {
 			p.Changes = append(p.Changes, machine.Message())
+		}
+		if machine.Reason == reason.MachineMigrating {
+			p.require(false, machine.Finding)
 		}
 	}
 }

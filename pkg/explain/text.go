@@ -446,6 +446,9 @@ func (p *page) machines(e *Explanation) {
 	}
 	p.table("NAME,PHASE,DELETING,HOOK,NODE", rows)
 	for _, m := range e.Machines {
+		if m.AuthoritativeAPI != "" {
+			p.say("  "+Printable(m.Name)+" has authoritative API: ", m.AuthoritativeAPI)
+		}
 		for _, t := range m.Troubles {
 			p.say("  "+Printable(m.Name)+" says: ", t)
 		}

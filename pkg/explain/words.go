@@ -36,7 +36,7 @@ var (
 	// namespace, and files of etcdctl.
 	restsOn = map[reason.Reason][]string{
 		reason.MemberListUnknown:             {"member_list.json"},
-		reason.MachineAPIUnknown:             {"ClusterVersion", "Machine"},
+		reason.MachineAPIUnknown:             {"ClusterVersion", "Machine", "Cluster API Machine"},
 		reason.MachinesUnknown:               {"Machine"},
 		reason.NodesUnknown:                  {"Node"},
 		reason.TopologyUnknown:               {"Infrastructure"},
@@ -228,7 +228,7 @@ func (b *builder) unblock(f reason.Finding) string {
 	what, m := b.careful(f), b.withoutNode()
 	switch {
 	case m != nil && slices.Contains(waitsForHost, f.Reason):
-		what = reason.Finding{Subject: string(m.Name)}.Fill(
+		what = reason.Finding{Subject: string(m.Name), Advice: reason.Advice{ClusterAPI: m.ClusterAPI}}.Fill(
 			"check why Machine {subject} has no node: `oc describe machines.machine.openshift.io {subject} -n openshift-machine-api`")
 		if failed := decide.MayDestroy(b.view, reason.LosesMachine, string(m.Name)); m.Phase == "Failed" && failed.Kind != "" {
 			what += "; to make room for another Machine, " + failed.Instruction()

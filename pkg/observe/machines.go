@@ -26,12 +26,9 @@ func IsControlPlaneMachine(labels map[string]string) bool {
 }
 
 func (c *conversion) convertMachines() {
-	list := c.Objects.Machines
-	c.s.MachineList = list.Complete
-	for i := range list.Items {
-		if IsControlPlaneMachine(list.Items[i].Labels) {
-			c.s.Machines = append(c.s.Machines, c.convertMachine(&list.Items[i]))
-		}
+	c.s.MachineList = c.Objects.machineList()
+	for _, m := range c.Objects.ControlPlaneMachines() {
+		c.s.Machines = append(c.s.Machines, c.convertMachine(&m))
 	}
 }
 
@@ -41,6 +38,9 @@ func (c *conversion) convertMachine(from *machinev1beta1.Machine) facts.Machine 
 		UID:      string(from.UID),
 		Deleting: from.DeletionTimestamp != nil,
 		Zone:     from.Labels[zoneLabel],
+
+		ClusterAPI: from.Status.AuthoritativeAPI == machinev1beta1.MachineAuthorityClusterAPI,
+		Migrating:  from.Status.AuthoritativeAPI == machinev1beta1.MachineAuthorityMigrating,
 	}
 	m.Addresses, m.AddressUnreadable = c.addresses("Machine "+from.Name, from.Status.Addresses)
 	if from.DeletionTimestamp != nil {
@@ -53,19 +53,17 @@ func (c *conversion) convertMachine(from *machinev1beta1.Machine) facts.Machine 
 		m.NodeRef = facts.NodeName(from.Status.NodeRef.Name)
 	}
 	_, m.ExcludedFromDrain = from.Annotations[excludeAnnotation]
-	hooks := from.Spec.LifecycleHooks
+	both, hooks := c.Objects.InClusterAPI(from.Name), from.Spec.LifecycleHooks
+	m.Hook = hookOf(from, both)
 	for _, h := range hooks.PreDrain {
-		switch {
-		case h.Name != HookName:
+		if h.Name != HookName {
 			m.OtherHooks = append(m.OtherHooks, facts.OtherHook{Point: "preDrain", Name: h.Name, Owner: h.Owner})
-		case h.Owner == HookOwner:
-			m.Hook = facts.HookPresent
-		default:
-			m.Hook = facts.HookWrongOwner
 		}
 	}
 	for _, h := range hooks.PreTerminate {
-		m.OtherHooks = append(m.OtherHooks, facts.OtherHook{Point: "preTerminate", Name: h.Name, Owner: h.Owner})
+		if h.Name != HookName || !both {
+			m.OtherHooks = append(m.OtherHooks, facts.OtherHook{Point: "preTerminate", Name: h.Name, Owner: h.Owner})
+		}
 	}
 	return m
 }
@@ -77,7 +75,7 @@ func (c *conversion) convertMachineAPI() {
 	enabled := c.capabilityEnabled()
 	served := c.Objects.Machines.Complete
 	switch {
-	case enabled == facts.Unknown || served == facts.Unknown:
+	case enabled == facts.Unknown || c.s.MachineList == facts.Unknown:
 		c.s.MachineAPI = facts.Unknown
 	case served.Fails() && enabled.Holds():
 		c.s.MachineAPI = facts.Unknown

@@ -157,12 +157,13 @@ func (c *conversion) claimAddresses() {
 	for _, n := range slices.Concat(c.Objects.Nodes.Items, c.Objects.OtherNodes.Items) {
 		byNodes.add(c.addresses("Node "+n.Name, n.Status.Addresses))
 	}
-	for _, m := range slices.Concat(c.Objects.Machines.Items, c.Objects.OtherMachines.Items) {
+	for _, m := range slices.Concat(c.Objects.Machines.Items, c.Objects.OtherMachines.Items, c.Objects.clusterAPIMachines()) {
 		byMachines.add(c.addresses("Machine "+m.Name, m.Status.Addresses))
 	}
 	allNodes := !byNodes.unreadable && c.allNodesKnown()
 	allMachines := c.s.MachineAPI.Fails() ||
-		!byMachines.unreadable && c.s.MachineAPI.Holds() && c.Objects.Machines.Complete.Holds() && c.Objects.OtherMachines.Complete.Holds()
+		!byMachines.unreadable && c.s.MachineAPI.Holds() && c.s.MachineList.Holds() &&
+			(c.Objects.OtherMachines.Complete.Holds() || c.Objects.Machines.Complete.Fails())
 	for i := range c.s.Members {
 		m := &c.s.Members[i]
 		switch {

@@ -56,6 +56,9 @@ type Objects struct {
 	// Machines are the Machines in openshift-machine-api whose role label is master or arbiter, OtherMachines all others
 	// there, as far as something asks for them: they only show whether an address is in use (rules R6.4, R6.5).
 	Machines, OtherMachines List[machinev1beta1.Machine]
+	// ClusterAPIMachines are all Machines in openshift-cluster-api, converted to the form of the Machine API; nil in a
+	// cluster without Cluster API. ControlPlaneMachines joins both lists.
+	ClusterAPIMachines *List[machinev1beta1.Machine]
 	// Nodes are the Nodes with a label of the control plane, OtherNodes all others, as far as something asks for them.
 	Nodes, OtherNodes List[corev1.Node]
 	// GoneNodes are names of Nodes that a live read by name did not find. With Nodes and OtherNodes complete they need

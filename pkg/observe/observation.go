@@ -28,8 +28,8 @@ func NamedNodes(objects Objects, etcd Etcd) []facts.NodeName {
 	for _, m := range etcd.Members {
 		names[facts.NodeName(m.Name)] = true
 	}
-	for i := range objects.Machines.Items {
-		if m := &objects.Machines.Items[i]; IsControlPlaneMachine(m.Labels) && m.Status.NodeRef != nil {
+	for _, m := range objects.ControlPlaneMachines() {
+		if m.Status.NodeRef != nil {
 			names[facts.NodeName(m.Status.NodeRef.Name)] = true
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/dynamic/dynamicinformer"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
@@ -33,6 +34,7 @@ type clients struct {
 	config   configclient.Interface
 	operator operatorclientset.Interface
 	machine  machineclient.Interface
+	dynamic  dynamic.Interface
 	// etcd is the resource etcds.operator.openshift.io/cluster, not the cluster of that name.
 	etcd          v1helpers.StaticPodOperatorClient
 	etcdInformers dynamicinformer.DynamicSharedInformerFactory
@@ -46,7 +48,7 @@ const (
 
 func newClients(cc *controllercmd.ControllerContext) (clients, error) {
 	var c clients
-	var errs [5]error
+	var errs [6]error
 	protobuf, json := rest.CopyConfig(cc.ProtoKubeConfig), rest.CopyConfig(cc.KubeConfig)
 	for _, config := range []*rest.Config{protobuf, json} {
 		config.QPS, config.Burst = queriesPerSecond, burst
@@ -58,6 +60,7 @@ func newClients(cc *controllercmd.ControllerContext) (clients, error) {
 	c.etcd, c.etcdInformers, errs[4] = genericoperatorclient.NewStaticPodOperatorClient(
 		cc.Clock, cc.KubeConfig, operatorv1.GroupVersion.WithResource("etcds"), operatorv1.GroupVersion.WithKind("Etcd"),
 		ownedSpec, ownedStatus)
+	c.dynamic, errs[5] = dynamic.NewForConfig(json)
 	if err := errors.Join(errs[:]...); err != nil {
 		return clients{}, fmt.Errorf("make clients: %w", err)
 	}

@@ -27,7 +27,7 @@ func ObserveOnce(ctx context.Context, config *rest.Config) (observe.Observation,
 	etcd := etcdclient.New(etcdclient.Config{TLS: etcdFiles})
 	defer etcd.Close()
 	observer := live.New(live.Config{
-		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine,
+		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
 		Etcd: etcd, AskHost: live.AskHostWith(etcdFiles), Clock: clock.RealClock{}, Memory: observe.ElapsedMemory(),
 	})
 	observer.Start(ctx)

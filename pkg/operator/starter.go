@@ -13,6 +13,7 @@ import (
 	"time"
 
 	configv1 "github.com/openshift/api/config/v1"
+	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	configinformers "github.com/openshift/client-go/config/informers/externalversions"
 	"github.com/openshift/library-go/pkg/controller/controllercmd"
 	"github.com/openshift/library-go/pkg/controller/factory"
@@ -31,6 +32,7 @@ import (
 	"k8s.io/client-go/informers"
 	"k8s.io/component-base/metrics/legacyregistry"
 
+	"github.com/openshift/cluster-etcd-operator/internal/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
@@ -120,7 +122,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 
 	guards, strips, defragmentations := guard.NewGuards(settings.OperatorImage), hook.NewStrips(cc.Clock), defrag.NewMemory(cc.Clock)
 	observer := live.New(live.Config{
-		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine,
+		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
 		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: guards.Outdated,
 		AskHost: live.AskHostWith(etcdFiles),
 	})
@@ -152,7 +154,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	)
 	fresh := leaseReader(cc, c, settings).Fresh
 	for _, controller := range []pass.Controller{
-		hook.New(shared, c.machine.MachineV1beta1(), strips),
+		hook.NewWithClusterAPI(shared, c.machine.MachineV1beta1(), c.dynamic, strips),
 		guard.New(shared, c.kube, guards),
 		changes.New(shared, etcd, fresh),
 		defrag.New(shared, etcd, c.kube.CoreV1(), fresh, defragmentations),
@@ -330,11 +332,20 @@ func relatedMachines(p *pass.Pass) (known bool, references []configv1.ObjectRefe
 		return false, nil
 	}
 	for _, m := range p.Snapshot.Machines {
-		references = append(references, configv1.ObjectReference{
-			Group: "machine.openshift.io", Resource: "machines", Namespace: "openshift-machine-api", Name: string(m.Name),
-		})
+		name := string(m.Name)
+		hasTwin := slices.ContainsFunc(p.Objects.Machines.Items, func(m machinev1beta1.Machine) bool { return m.Name == name })
+		if !m.ClusterAPI || hasTwin {
+			references = append(references, configv1.ObjectReference{
+				Group: "machine.openshift.io", Resource: "machines", Namespace: "openshift-machine-api", Name: name,
+			})
+		}
+		if p.Objects.InClusterAPI(name) {
+			references = append(references, configv1.ObjectReference{
+				Group: clusterapi.Group, Resource: "machines", Namespace: clusterapi.Namespace, Name: name,
+			})
+		}
 	}
-	slices.SortFunc(references, func(a, b configv1.ObjectReference) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(references, func(a, b configv1.ObjectReference) int { return strings.Compare(a.Name, b.Name) })
 	return true, references
 }
 

@@ -166,7 +166,7 @@ func TestBothCommandsTellTheSameTruth(t *testing.T) {
 			factstest.Node(a, func(n *facts.Node) { n.Etcd.ContainerRunning = facts.True }),
 		}},
 		"FIPS": {stop: "FIPS mode", change: func(g *gather) { g.addConfigMap("cluster-config-v1", "install-config", "fips: true\n") }},
-		"Cluster API": {stop: "machine-b has authoritativeAPI Migrating", change: func(g *gather) {
+		"a Machine migrates": {stop: "Machine machine-b is migrating", change: func(g *gather) {
 			g.replace("namespaces/openshift-machine-api/machine.openshift.io/machines/machine-b.yaml", "\nstatus:\n", "\nstatus:\n  authoritativeAPI: Migrating\n")
 		}},
 	} {

@@ -5,10 +5,10 @@ import "slices"
 // CordonedBeside returns the cordoned control-plane Node because of which the Machine API does not begin to drain the Node of
 // a Machine, or "" when there is none: it drains one of the control plane at a time, and takes a cordoned one for that
 // (machine-api-operator, isDrainAllowed). A Node that is cordoned itself is drained all the same,
-// and one that is not known to be there may need no drain.
+// and one that is not known to be there may need no drain. Cluster API has no such limit.
 func (v *View) CordonedBeside(m *Machine) NodeName {
 	own := v.Node(m.NodeRef)
-	if own == nil || !own.Present.Holds() || own.Cordoned || m.ExcludedFromDrain || !v.MachineAPI.Holds() {
+	if own == nil || !own.Present.Holds() || own.Cordoned || m.ExcludedFromDrain || m.ClusterAPI || !v.MachineAPI.Holds() {
 		return ""
 	}
 	for _, n := range v.SortedNodes {

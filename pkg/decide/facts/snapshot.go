@@ -15,7 +15,7 @@ func (id MemberID) String() string { return strconv.FormatUint(uint64(id), 16) }
 // NodeName is metadata.name of a Node. Empty is no node.
 type NodeName string
 
-// MachineName is metadata.name of a Machine in namespace openshift-machine-api. Empty is no machine.
+// MachineName is metadata.name of a Machine. Empty is no machine.
 type MachineName string
 
 // Snapshot is everything that one pass saw. Slices are in no particular order, and decisions must not depend on the
@@ -39,7 +39,7 @@ type Snapshot struct {
 	MachineAPI Fact
 	// MachineList is true when Machines holds every control-plane Machine: the informer has synced.
 	MachineList Fact
-	// Machines are the Machines of namespace openshift-machine-api whose role label is master or arbiter.
+	// Machines are the control-plane Machines of the Machine API and of Cluster API, each once.
 	Machines []Machine
 	// NodeList is true when Nodes holds every control-plane Node: the informer has synced.
 	NodeList Fact
@@ -234,6 +234,10 @@ type Machine struct {
 	// HookBackOff: somebody strips the hook from this Machine, and the time to write it again has not come
 	// (rule R4.6, from the operator's own record of its writes).
 	HookBackOff bool
+	// ClusterAPI: the authoritative object, from which all other fields come, is in openshift-cluster-api (rule R4.8).
+	ClusterAPI bool `json:",omitempty"`
+	// Migrating: neither API is in charge of the Machine at the moment (rule R4.10).
+	Migrating bool `json:",omitempty"`
 }
 
 // Node is one Node and the etcd pod on it.

@@ -15,6 +15,7 @@ import (
 //	R4.3        A deleting Machine never gains it, whoever removed it: that is the escape hatch.
 //	R4.4        A deleting Machine loses it when, and only when, no member is owned by it (invariant I8); nothing else
 //	            holds that back (L1).
+//	R4.10       A Machine that migrates between the Machine API and Cluster API is left alone.
 func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
 
 // DecideView is Decide for a Snapshot whose View exists already. It keeps and changes nothing of v.
@@ -52,6 +53,8 @@ func decideHook(v *facts.View, machine *facts.Machine, hosting facts.Fact, membe
 		return refused(wanted(machine), reason.MachineAPIUnknown)
 	case v.MachineAPI.Fails():
 		return refused(None, reason.MachineAPINotFunctional)
+	case machine.Migrating:
+		return refused(wanted(machine), reason.MachineMigrating)
 	case !machine.Deleting:
 		return decideLive(machine)
 	case machine.Hook == facts.HookMissing:
@@ -73,7 +76,7 @@ func decideHook(v *facts.View, machine *facts.Machine, hosting facts.Fact, membe
 	}
 }
 
-// wanted is the action that is held back while the Machine API is unknown.
+// wanted is the action that is held back while the Machine API is unknown, or the Machine migrates.
 func wanted(machine *facts.Machine) Action {
 	switch {
 	case machine.Deleting && machine.Hook != facts.HookMissing:
@@ -120,7 +123,7 @@ func decideStripped(machine *facts.Machine, hosting facts.Fact, member *facts.Me
 
 // ignoredHook: rule R4.7, a voter on a Machine whose hook the Machine API does not honour.
 func ignoredHook(v *facts.View, machine *facts.Machine) (Verdict, bool) {
-	if !v.MachineAPI.Holds() || (machine.NodeRef != "" && !machine.ExcludedFromDrain) {
+	if !v.MachineAPI.Holds() || machine.ClusterAPI || (machine.NodeRef != "" && !machine.ExcludedFromDrain) {
 		return Verdict{}, false
 	}
 	for _, m := range v.SortedMembers {

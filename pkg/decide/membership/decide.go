@@ -83,6 +83,7 @@ func (p *draft) decide() Decision {
 	p.considerRemovals()
 	p.considerPromotions()
 	p.considerAdds()
+	p.waitForMigrations()
 	d := p.choose()
 	p.warnOfEvenVoters(&d)
 	d.Endpoints = p.plan

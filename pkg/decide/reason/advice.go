@@ -38,6 +38,8 @@ type Target struct {
 	Name string
 	// Via is a node with a healthy voter, where etcdctl can be run; empty if none is known.
 	Via string `json:",omitempty"`
+	// ClusterAPI is set for a Machine of Cluster API.
+	ClusterAPI bool `json:",omitempty"`
 }
 
 // Instruction tells an administrator how to destroy the target; it is empty for the zero Target.
@@ -55,7 +57,7 @@ func (t Target) Instruction() string {
 	case t.Kind == TargetData:
 		template = "move /var/lib/etcd/member on node {subject} to a safe place"
 	}
-	return Finding{Subject: t.Name, Other: t.Via}.Fill(template)
+	return Finding{Subject: t.Name, Other: t.Via, Advice: Advice{ClusterAPI: t.ClusterAPI}}.Fill(template)
 }
 
 // Advice fits the remedy of a Finding to one cluster; decide.Advise fills it in. The zero value destroys nothing, so a
@@ -65,9 +67,17 @@ type Advice struct {
 	As Reason `json:",omitempty"`
 	// NoMachines selects the remedy for a cluster without the Machine API.
 	NoMachines bool `json:",omitempty"`
+	// ClusterAPI is set if the finding is about a Machine of Cluster API. Commands then name that object.
+	ClusterAPI bool `json:",omitempty"`
 	// Destroy is what the last resort destroys. It is set only if that is known to be safe.
 	Destroy Target `json:",omitzero"`
 }
+
+// toClusterAPI turns the commands in a template into those for a Machine of Cluster API.
+var toClusterAPI = strings.NewReplacer(
+	"machines.machine.openshift.io {subject} -n openshift-machine-api", "machines.cluster.x-k8s.io {subject} -n openshift-cluster-api",
+	"machines.machine.openshift.io {other} -n openshift-machine-api", "machines.cluster.x-k8s.io {other} -n openshift-cluster-api",
+)
 
 // shellWord quotes a name for a command that is meant to be pasted. Names in a must-gather can be anything.
 func shellWord(name string) string {

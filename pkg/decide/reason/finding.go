@@ -49,6 +49,9 @@ func (f Finding) Unblock() string {
 	if f.Advice.NoMachines {
 		entry.Unblock = cmp.Or(entry.WithoutMachines, entry.Unblock)
 	}
+	if f.Advice.ClusterAPI {
+		entry.Unblock = cmp.Or(entry.OnClusterAPI, entry.Unblock)
+	}
 	remedy := f.Fill(entry.Unblock)
 	if f.Advice.Destroy.Kind != "" {
 		remedy += "; " + strings.Replace(entry.LastResort, "{destroy}", f.Advice.Destroy.Instruction(), 1)
@@ -59,6 +62,9 @@ func (f Finding) Unblock() string {
 // Fill puts the fields of f into a sentence as a Message has it, with {subject}, {other}, {have} and {need}. Within a command,
 // which stands between backquotes, a name is quoted if a shell would interpret it.
 func (f Finding) Fill(template string) string {
+	if f.Advice.ClusterAPI {
+		template = toClusterAPI.Replace(template)
+	}
 	parts := strings.Split(template, "`")
 	for i, part := range parts {
 		subject, other := f.Subject, f.Other

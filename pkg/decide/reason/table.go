@@ -18,6 +18,7 @@ const (
 	R4_4  Rule = "R4.4"
 	R4_6  Rule = "R4.6"
 	R4_7  Rule = "R4.7"
+	R4_10 Rule = "R4.10"
 	R5    Rule = "R5"
 	R5_1  Rule = "R5.1"
 	R5_2  Rule = "R5.2"
@@ -153,6 +154,7 @@ const (
 	MachineDeleting            Reason = "MachineDeleting"
 	MachineHasNoNode           Reason = "MachineHasNoNode"
 	WaitingForHook             Reason = "WaitingForHook"
+	WaitingForMigration        Reason = "WaitingForMigration"
 	MachineExcludedFromDrain   Reason = "MachineExcludedFromDrain"
 	NodeMissing                Reason = "NodeMissing"
 	NodeNotReady               Reason = "NodeNotReady"
@@ -206,6 +208,7 @@ const (
 	HostedMemberUnknown             Reason = "HostedMemberUnknown"
 	HookStripped                    Reason = "HookStripped"
 	HookStrippedFromDeletingMachine Reason = "HookStrippedFromDeletingMachine"
+	MachineMigrating                Reason = "MachineMigrating"
 	MachineReleased                 Reason = "MachineReleased"
 	MachineHeldByAnotherHook        Reason = "MachineHeldByAnotherHook"
 	MachineHeldByCordonedNode       Reason = "MachineHeldByCordonedNode"
@@ -384,6 +387,8 @@ type Entry struct {
 	Message, Unblock string
 	// WithoutMachines replaces Unblock in a cluster without the Machine API.
 	WithoutMachines string
+	// OnClusterAPI replaces Unblock for a Machine of Cluster API, where more differs than the resource in a command.
+	OnClusterAPI string
 	// Destroys is what LastResort destroys: that of the finding's Subject, or of its Other if DestroysOther is set.
 	Destroys      Loss
 	DestroysOther bool
@@ -626,7 +631,9 @@ var Entries = []Entry{
 	{Reason: MachineHasNoNode, Rule: R5_1, Group: "Membership: promotions and adds that wait",
 		Message: "{subject} cannot become a voter: its Machine {other} has no nodeRef, so the Machine API would ignore the " +
 			"deletion hook",
-		Unblock: "check `oc logs -n openshift-machine-api deployment/machine-api-controllers -c nodelink-controller`", DegradedAfter: 30 * time.Minute},
+		Unblock: "check `oc logs -n openshift-machine-api deployment/machine-api-controllers -c nodelink-controller`", DegradedAfter: 30 * time.Minute,
+		OnClusterAPI: "compare spec.providerID of the Node with that in " +
+			"`oc get machines.cluster.x-k8s.io {other} -n openshift-cluster-api -o yaml`"},
 	{Reason: WaitingForHook, Rule: R5_1, Group: "Membership: promotions and adds that wait",
 		Message: "{subject} cannot become a voter until Machine {other} has the EtcdQuorumOperator deletion hook",
 		Unblock: "wait; the operator adds the hook next; if the hook disappears again, check what else manages that Machine", DegradedAfter: 10 * time.Minute},
@@ -635,6 +642,11 @@ var Entries = []Entry{
 			"deletion hook",
 		Unblock: "run " +
 			"`oc annotate machines.machine.openshift.io {other} -n openshift-machine-api machine.openshift.io/exclude-node-draining-`", DegradedAfter: 10 * time.Minute},
+	{Reason: WaitingForMigration, Rule: R4_10, Group: "Membership: promotions and adds that wait",
+		Message: "the membership change for {subject} is waiting until Machine {other} has migrated between the Machine API and " +
+			"Cluster API",
+		Unblock: "wait; if the migration does not finish, check the Synchronized condition in " +
+			"`oc describe machines.machine.openshift.io {other} -n openshift-machine-api`", DegradedAfter: 10 * time.Minute},
 	{Reason: NodeMissing, Rule: R7_1, Group: "Membership: promotions and adds that wait",
 		Message: "the Node of {subject} does not exist or could not be read",
 		Unblock: "if the Node was deleted, run `sudo systemctl restart kubelet` on its host so that it registers again", DegradedAfter: 30 * time.Minute},
@@ -767,7 +779,13 @@ var Entries = []Entry{
 		Message: "the deletion hook was removed from Machine {subject}, which is being deleted and still hosts {other}; it is not " +
 			"added again",
 		Unblock: "no action is needed if that was intended: the node is drained as soon as the PodDisruptionBudget allows it, " +
+			"even if the member is still there",
+		OnClusterAPI: "no action is needed if that was intended: Cluster API may skip the drain and destroy the host at once, " +
 			"even if the member is still there"},
+	{Reason: MachineMigrating, Rule: R4_10, Group: "Hooks",
+		Message: "Machine {subject} is migrating between the Machine API and Cluster API, so its deletion hook is left unchanged",
+		Unblock: "wait; if the migration does not finish, check the Synchronized condition in " +
+			"`oc describe machines.machine.openshift.io {subject} -n openshift-machine-api`", DegradedAfter: 10 * time.Minute},
 	{Reason: MachineReleased, Rule: R4_4, Group: "Hooks",
 		Message: "Machine {subject} is being deleted, and etcd no longer blocks that",
 		Unblock: Nothing},

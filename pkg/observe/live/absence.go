@@ -116,7 +116,7 @@ func (l *observation) readOthers(ctx context.Context) {
 	if err != nil {
 		l.report(fmt.Errorf("list all Nodes: %w", err))
 	}
-	if !machinesMatter {
+	if !machinesMatter || l.Objects.Machines.Complete.Fails() {
 		return
 	}
 	l.Objects.OtherMachines, err = readAll(ctx, l.OpenShiftMachine.MachineV1beta1().Machines(machineNamespace), func(m *machinev1beta1.Machine) bool {

@@ -50,6 +50,10 @@ type cached[T any] struct {
 	facts func(*T) any
 	// steady kinds hardly ever change, so the API server answers for the watch only every now and then: see reread.
 	steady bool
+	// quiet, if set, selects the objects that wake nobody when they are created or deleted.
+	quiet func(*T) bool
+	// isServed, if set, replaces ask for a kind without a fixed version.
+	isServed func(context.Context) (facts.Fact, error)
 
 	mu sync.Mutex
 	// begun is when the cache was started.
@@ -113,7 +117,7 @@ func (c *cached[T]) run(ctx context.Context) {
 	c.mu.Unlock()
 	for ctx.Err() == nil {
 		pause := retry
-		switch c.discover() {
+		switch c.discover(ctx) {
 		case facts.True:
 			c.follow(ctx)
 		case facts.False:
@@ -127,9 +131,11 @@ func (c *cached[T]) run(ctx context.Context) {
 }
 
 // discover asks whether the kind is served. An answer that fails says nothing.
-func (c *cached[T]) discover() facts.Fact {
+func (c *cached[T]) discover(ctx context.Context) facts.Fact {
 	served, err := facts.True, error(nil)
-	if !c.builtIn() {
+	if c.isServed != nil {
+		served, err = c.isServed(ctx)
+	} else if !c.builtIn() {
 		served, err = c.ask()
 	}
 	c.mu.Lock()
@@ -233,17 +239,25 @@ func trim(item any) (any, error) {
 }
 
 // OnAdd implements cache.ResourceEventHandler.
-func (c *cached[T]) OnAdd(any, bool) { c.observer.onChange() }
+func (c *cached[T]) OnAdd(item any, _ bool) { c.wakeFor(item) }
 
 // OnUpdate implements cache.ResourceEventHandler.
 func (c *cached[T]) OnUpdate(before, after any) {
-	if identity(before.(metav1.Object)) != identity(after.(metav1.Object)) || !reflect.DeepEqual(c.facts(before.(*T)), c.facts(after.(*T))) {
+	if !reflect.DeepEqual(c.facts(before.(*T)), c.facts(after.(*T))) {
 		c.observer.onChange()
+	} else if identity(before.(metav1.Object)) != identity(after.(metav1.Object)) {
+		c.wakeFor(after)
 	}
 }
 
 // OnDelete implements cache.ResourceEventHandler.
-func (c *cached[T]) OnDelete(any) { c.observer.onChange() }
+func (c *cached[T]) OnDelete(item any) { c.wakeFor(item) }
+
+func (c *cached[T]) wakeFor(item any) {
+	if object, ok := item.(*T); !ok || c.quiet == nil || !c.quiet(object) {
+		c.observer.onChange()
+	}
+}
 
 // identity returns a key that differs between objects of the same name, and changes when the object's deletion begins.
 func identity(object metav1.Object) any {

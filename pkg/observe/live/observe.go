@@ -78,6 +78,7 @@ func (l *observation) readCaches() {
 	o.Endpoints = single(l, l.endpoints)
 	o.Budget = single(l, l.budget)
 	o.Machines = list(l, l.machines)
+	l.readClusterAPI()
 	o.Pods = list(l, l.pods)
 	o.EtcdBackups = list(l, l.etcdBackups)
 	o.Backups = list(l, l.backups)

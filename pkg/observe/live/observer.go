@@ -10,6 +10,7 @@ import (
 	operatorclient "github.com/openshift/client-go/operator/clientset/versioned"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/utils/clock"
 
@@ -17,13 +18,15 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
-// Config is what an Observer is made from. All but AskHost, OperatorVersion, GuardOutdated and Memory must be set.
+// Config is what an Observer is made from. All but Dynamic, AskHost, OperatorVersion, GuardOutdated and Memory must be set.
 type Config struct {
 	Kubernetes        kubernetes.Interface
 	OpenShiftConfig   configclient.Interface
 	OpenShiftOperator operatorclient.Interface
 	OpenShiftMachine  machineclient.Interface
 	Etcd              *etcdclient.Client
+	// Dynamic reads the Machines of Cluster API. Nil: the cluster is taken to have none.
+	Dynamic dynamic.Interface
 	// AskHost asks a host why its etcd is down, and how much room its disk has. Nil: no host is asked.
 	AskHost AskHost
 	// Clock also counts how long something was observed, so it should have a monotonic reading, as clock.RealClock has.

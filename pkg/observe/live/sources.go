@@ -36,7 +36,7 @@ type caches struct {
 	etcd                   *cached[operatorv1.Etcd]
 	kubeAPIServer          *cached[operatorv1.KubeAPIServer]
 	controlPlaneMachineSet *cached[machinev1.ControlPlaneMachineSet]
-	machines               *cached[machinev1beta1.Machine]
+	machines, clusterAPI   *cached[machinev1beta1.Machine]
 	nodes                  []*cached[corev1.Node]
 	bootstrap, endpoints   *cached[corev1.ConfigMap]
 	pods                   *cached[corev1.Pod]
@@ -93,8 +93,12 @@ func (o *Observer) newCaches() caches {
 	c.machines = newCached(o, &c, "Machines of the control plane", machinev1beta1.GroupVersion.WithResource("machines"),
 		byLabel("machine.openshift.io/cluster-api-machine-role in (master,arbiter)"),
 		o.OpenShiftMachine.MachineV1beta1().Machines(machineNamespace), func(m *machinev1beta1.Machine) any {
-			return o.factsOf(observe.Objects{Machines: observe.Listed([]machinev1beta1.Machine{*m})})
+			// Without its twin, a Machine's facts do not show which API is in charge.
+			return [...]any{m.Status.AuthoritativeAPI, o.factsOf(observe.Objects{Machines: observe.Listed([]machinev1beta1.Machine{*m})})}
 		})
+	if o.Dynamic != nil {
+		c.clusterAPI = o.cacheClusterAPI(&c)
+	}
 	// A label selector has no "or" between keys, so each label has a cache.
 	for _, label := range observe.ControlPlaneLabels {
 		c.nodes = append(c.nodes, newCached(o, &c, "Nodes with label "+label, corev1.SchemeGroupVersion.WithResource("nodes"), byLabel(label),

@@ -30,6 +30,7 @@ var places = []place{
 	{"Etcd", "cluster-scoped-resources/operator.openshift.io/etcds"},
 	{"KubeAPIServer", "cluster-scoped-resources/operator.openshift.io/kubeapiservers"},
 	{"Machine", "namespaces/openshift-machine-api/machine.openshift.io/machines"},
+	{clusterAPIMachines, "namespaces/openshift-cluster-api/cluster.x-k8s.io/machines"},
 	{"ControlPlaneMachineSet", "namespaces/openshift-machine-api/machine.openshift.io/controlplanemachinesets"},
 	{"Pod", "namespaces/openshift-etcd/core/pods"},
 	{"Pod", "namespaces/openshift-etcd/pods/*"},
@@ -77,6 +78,8 @@ const (
 	secrets        = "Secrets"
 	alerts         = "alerts"
 	logs           = "logs"
+
+	clusterAPIMachines = "Cluster API Machine"
 )
 
 // decisive reports whether the operator's decisions rest on a part.

@@ -313,6 +313,7 @@ func (g *gathering) objects() observe.Objects {
 		}
 		*into = append(*into, m)
 	}
+	o.ClusterAPIMachines = g.clusterAPI(o.Machines.Items)
 	if g.absent("Machine") && !g.insights {
 		// The capability alone decides whether there is a Machine API (rule R2).
 		o.Machines.Complete, o.OtherMachines.Complete = facts.False, facts.False
@@ -341,6 +342,7 @@ func (g *gathering) unread(o *observe.Objects) map[string]string {
 		where := p.file()
 		switch {
 		case !decisive(p.part) || unread[p.part] != "" || exists[p.part] != facts.Unknown:
+		case p.part == clusterAPIMachines && o.ClusterAPIMachines == nil:
 		case g.useless[p.part] != "":
 			unread[p.part] = g.useless[p.part]
 		case g.insights && (g.files[p.part] == 0 || p.part == "Pod"):

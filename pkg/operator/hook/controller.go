@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/klog/v2"
 
@@ -38,12 +39,19 @@ var attempts = wait.Backoff{Steps: 3, Duration: 100 * time.Millisecond, Factor: 
 type controller struct {
 	*pass.Operator
 	machines machineclient.MachineInterface
+	dynamic  dynamic.Interface
 	strips   *Strips
 }
 
-// New returns the controller. The loop must call strips.AddFacts.
+// New returns the controller for an observer that does not read Cluster API. The loop must call strips.AddFacts.
 func New(o *pass.Operator, machines machineclient.MachinesGetter, strips *Strips) pass.Controller {
-	c := &controller{o, machines.Machines(machineNamespace), strips}
+	return NewWithClusterAPI(o, machines, nil, strips)
+}
+
+// NewWithClusterAPI is New with a client for the Machines of Cluster API.
+func NewWithClusterAPI(o *pass.Operator, machines machineclient.MachinesGetter, clusterAPI dynamic.Interface,
+	strips *Strips) pass.Controller {
+	c := &controller{o, machines.Machines(machineNamespace), clusterAPI, strips}
 	return pass.Controller{Name: Name, Act: c.act}
 }
 
@@ -88,7 +96,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, decided hook.Ve
 		if decided.Action != hook.RemoveHook && c.mustWait(machine) {
 			return nil
 		}
-		if err := c.write(ctx, machine, decided.Action); err != nil {
+		if err := c.write(ctx, machine, decided.Action, now.Objects.InClusterAPI(machine.Name)); err != nil {
 			return err
 		}
 		r.Again = true
@@ -96,7 +104,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, decided hook.Ve
 		if decided.Action != hook.RemoveHook {
 			c.strips.wrote(decided.Machine, decided.UID)
 		}
-		c.MachineEvent(decided.Machine, decided.UID, corev1.EventTypeNormal, event, decided.Message())
+		c.eventOn(machine, corev1.EventTypeNormal, decided.Message())
 		return nil
 	})
 }
@@ -114,9 +122,9 @@ func confirmed(now *pass.Pass, decided hook.Verdict) *machinev1beta1.Machine {
 	}) {
 		return nil
 	}
-	for i := range now.Objects.Machines.Items {
-		if machine := &now.Objects.Machines.Items[i]; string(machine.UID) == decided.UID {
-			return machine
+	for _, machine := range now.Objects.ControlPlaneMachines() {
+		if string(machine.UID) == decided.UID {
+			return &machine
 		}
 	}
 	return nil
@@ -124,11 +132,16 @@ func confirmed(now *pass.Pass, decided hook.Verdict) *machinev1beta1.Machine {
 
 // mustWait notes a hook that is missing after it was written, and reports whether it is too early to write it again (rule R4.6).
 func (c *controller) mustWait(machine *machinev1beta1.Machine) bool {
-	name, uid := facts.MachineName(machine.Name), string(machine.UID)
+	uid := string(machine.UID)
 	if line, first := c.strips.stripped(uid, candidates(machine)); first {
-		c.MachineEvent(name, uid, corev1.EventTypeWarning, event, line.Text)
+		c.eventOn(machine, corev1.EventTypeWarning, line.Text)
 	}
 	return c.strips.backsOff(uid)
+}
+
+func (c *controller) eventOn(machine *machinev1beta1.Machine, eventType, message string) {
+	on := facts.Machine{Name: facts.MachineName(machine.Name), UID: string(machine.UID), ClusterAPI: ofClusterAPI(machine)}
+	c.EventOn(&on, eventType, event, message)
 }
 
 // progress says why Machines that are deleting are still there, unless another controller does: what a member waits for is
@@ -140,6 +153,10 @@ func progress(p *pass.Pass) []reason.Finding {
 		switch f := decide.OfMachine(view, v); f.Reason {
 		case reason.RemovingHook, reason.HostedMemberUnknown, reason.MachineHeldByAnotherHook, reason.MachineHeldByCordonedNode:
 			all = append(all, f)
+		case reason.MachineMigrating:
+			if v.Refused != hook.None {
+				all = append(all, f)
+			}
 		}
 	}
 	return all

@@ -32,7 +32,7 @@ var eventOf = map[membership.Action]string{
 func (c *controller) record(p *pass.Pass, machine facts.MachineName, why, message string) {
 	c.Recorder.Event(why, message)
 	if m := machineOf(p, machine); m != nil {
-		c.MachineEvent(m.Name, m.UID, corev1.EventTypeNormal, why, message)
+		c.EventOn(m, corev1.EventTypeNormal, why, message)
 	}
 }
 

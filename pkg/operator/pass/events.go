@@ -20,7 +20,7 @@ const machineNamespace = "openshift-machine-api"
 // written until ctx ends.
 func NewMachineEvents(ctx context.Context, client corev1client.EventsGetter, component string) record.EventRecorder {
 	broadcaster := record.NewBroadcaster(record.WithContext(ctx), record.WithCorrelatorOptions(events.RecommendedClusterSingletonCorrelatorOptions()))
-	broadcaster.StartRecordingToSink(patientSink{&corev1client.EventSinkImpl{Interface: client.Events(machineNamespace)}})
+	broadcaster.StartRecordingToSink(patientSink{&corev1client.EventSinkImpl{Interface: client.Events(corev1.NamespaceAll)}})
 	return broadcaster.NewRecorder(scheme.Scheme, corev1.EventSource{Component: component})
 }
 

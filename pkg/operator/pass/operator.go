@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 
+	"github.com/openshift/cluster-etcd-operator/internal/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
@@ -148,5 +149,18 @@ func (o *Operator) MachineEvent(machine facts.MachineName, uid, eventType, reaso
 	o.MachineEvents.Event(&corev1.ObjectReference{
 		APIVersion: "machine.openshift.io/v1beta1", Kind: "Machine",
 		Namespace: machineNamespace, Name: string(machine), UID: types.UID(uid),
+	}, eventType, reason, message)
+}
+
+// EventOn is MachineEvent for a Machine of either API. The event is on the authoritative object.
+func (o *Operator) EventOn(machine *facts.Machine, eventType, reason, message string) {
+	if !machine.ClusterAPI {
+		o.MachineEvent(machine.Name, machine.UID, eventType, reason, message)
+		return
+	}
+	// Clients find an object's events by kind, name and UID, whichever version is served.
+	o.MachineEvents.Event(&corev1.ObjectReference{
+		APIVersion: clusterapi.Group + "/v1beta2", Kind: "Machine",
+		Namespace: clusterapi.Namespace, Name: string(machine.Name), UID: types.UID(machine.UID),
 	}, eventType, reason, message)
 }

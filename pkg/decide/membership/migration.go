@@ -1,0 +1,30 @@
+package membership
+
+import (
+	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+)
+
+// waitForMigrations refuses the allowed changes while a Machine migrates between the Machine API and Cluster API (rule
+// R4.10). A migration can get stuck, so a cluster that lacks a healthy voter is still repaired on the other Machines.
+func (p *draft) waitForMigrations() {
+	if !p.MachineAPI.Holds() {
+		return
+	}
+	fullStrength := p.HealthyVoters >= max(p.Voters, p.Desired.Replicas)
+	for _, machine := range p.SortedMachines {
+		if !machine.Migrating {
+			continue
+		}
+		p.allowed = slices.DeleteFunc(p.allowed, func(c candidate) bool {
+			waits := fullStrength || c.Machine == machine.Name
+			if waits {
+				p.refuse(c.Action, c.Target, reason.Finding{
+					Reason: reason.WaitingForMigration, Subject: p.label(c.Target), Other: string(machine.Name),
+				})
+			}
+			return waits
+		})
+	}
+}
