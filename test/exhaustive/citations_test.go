@@ -26,6 +26,10 @@ var neverCited = map[string]string{
 	"AlarmOfRemovedMember":   "a world has only alarms of its members; the tables of pkg/decide test it",
 	"MemberOfAnotherCluster": "a world has one cluster; the tables of pkg/decide test it",
 
+	"R4.10":               byMigration,
+	"MachineMigrating":    byMigration,
+	"WaitingForMigration": byMigration,
+
 	"ManifestMovedAway": "it rests on the operator's memory of earlier passes; the tests of the rollout core give it",
 
 	"R10.2":                 byController,
@@ -41,6 +45,8 @@ var neverCited = map[string]string{
 	"MachineHeldByCordonedNode": byController,
 	"RefusedByEtcd":             byController,
 }
+
+const byMigration = "no Machine of a world migrates; the model and the tables of pkg/decide test it"
 
 const byController = "it reports what became of carrying a decision out; the tests of the controllers give it"
 

@@ -166,6 +166,12 @@ func TestBothCommandsTellTheSameTruth(t *testing.T) {
 			factstest.Node(a, func(n *facts.Node) { n.Etcd.ContainerRunning = facts.True }),
 		}},
 		"FIPS": {stop: "FIPS mode", change: func(g *gather) { g.addConfigMap("cluster-config-v1", "install-config", "fips: true\n") }},
+		"Cluster API": {change: func(g *gather) {
+			g.replace("namespaces/openshift-machine-api/machine.openshift.io/machines/machine-b.yaml", "\nstatus:\n", "\nstatus:\n  authoritativeAPI: ClusterAPI\n")
+			g.set("namespaces/openshift-cluster-api/cluster.x-k8s.io/machines/machine-b.yaml", "kind: Machine\nmetadata:\n  name: machine-b\n"+
+				"  annotations:\n    pre-drain.delete.hook.machine.cluster.x-k8s.io/EtcdQuorumOperator: clusteroperator/etcd\n"+
+				"    pre-terminate.delete.hook.machine.cluster.x-k8s.io/EtcdQuorumOperator: clusteroperator/etcd\n")
+		}},
 		"a Machine migrates": {stop: "Machine machine-b is migrating", change: func(g *gather) {
 			g.replace("namespaces/openshift-machine-api/machine.openshift.io/machines/machine-b.yaml", "\nstatus:\n", "\nstatus:\n  authoritativeAPI: Migrating\n")
 		}},

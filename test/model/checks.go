@@ -66,6 +66,9 @@ func (e *examiner) somethingFailed(s *state) bool {
 
 // checkMove returns what is wrong with a move, or nothing.
 func (e *examiner) checkMove(s *state, t *truth, d *decisions, m *step) string {
+	if what := e.checkMigration(s, t, m); what != "" {
+		return what
+	}
 	if what := e.checkLock(s, t, m); what != "" {
 		return what
 	}
@@ -324,7 +327,7 @@ func (e *examiner) isGoal(s *state, t *truth, d *decisions) bool {
 		if *c == (slot{}) {
 			continue
 		}
-		if e.machineAPI && (c.machine != live || c.hook != hookPresent || !c.linked || c.failed || c.excluded || c.heldBy) {
+		if e.machineAPI && (c.machine != live || c.hook != hookPresent || !c.linked || c.failed || c.excluded || c.heldBy || c.migrates()) {
 			return false
 		}
 		if !c.kubeletWorks() || c.cut != notCut || !c.node || !c.ready || c.cordoned() || c.current != latestRevision && c.member != noMember || c.etcd != running {

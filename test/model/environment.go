@@ -14,6 +14,7 @@ func (w *world) environmentMoves(s *state, t *truth, d *decisions, out []step) [
 		}
 		out = w.hostMoves(s, t, i, out)
 		out = w.machineControllerMoves(s, t, i, out)
+		out = w.migrationMoves(s, i, out)
 		out = w.upkeepMoves(s, i, out)
 		out = w.databaseMoves(s, i, out)
 		out = w.peopleMoves(s, t, i, out)
@@ -169,11 +170,11 @@ func (w *world) machineControllerMoves(s *state, t *truth, i int, out []step) []
 	if c.machine == live && c.host == dead && !c.failed || c.machine == deleting && c.host == dead && c.linked && !c.failed {
 		out = w.step(s, out, machineFails, i, func(n *state) { n.slots[i].failed = true })
 	}
-	if c.machine != deleting || c.hookHolds() {
+	if c.machine != deleting || c.hookHolds() || c.migrates() {
 		return out
 	}
 	// Without nodeRef, or excluded, a Machine is not drained at all.
-	undrained := !c.linked || c.excluded
+	undrained := !c.linked || c.excluded || c.api == clusterAPIRules
 	if !undrained && c.drain == notDraining && c.node {
 		out = w.step(s, out, drainBegins, i, func(n *state) { n.slots[i].drain = drainEvicts })
 	}
@@ -209,7 +210,7 @@ func (s *state) loseMachine(i int) {
 	c := &s.slots[i]
 	place := c.deleted
 	c.machine, c.hook, c.linked, c.failed, c.bare, c.excluded, c.backOff, c.heldBy = noMachine, hookMissing, false, false, false, false, false, false
-	c.drain, c.deleted = notDraining, 0
+	c.drain, c.deleted, c.api = notDraining, 0, machineAPIRules
 	for j := range s.slots {
 		if place != 0 && s.slots[j].deleted > place {
 			s.slots[j].deleted--

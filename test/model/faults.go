@@ -26,6 +26,7 @@ const (
 	guardEnd
 	guardChange
 	foreignHook
+	migration
 	installerLoss
 	manifestLoss
 	dataLoss
@@ -61,6 +62,7 @@ var faultNames = [faultKinds]string{
 	guardEnd:           "ended guards",
 	guardChange:        "changed guards",
 	foreignHook:        "foreign hooks",
+	migration:          "migrations",
 	installerLoss:      "failed installer pods",
 	manifestLoss:       "lost manifests",
 	dataLoss:           "lost data",

@@ -60,6 +60,7 @@ func (w *world) faultsOfMachine(s *state, i int, out []step) []step {
 	out = w.spend(s, out, hookStrip, faultHookStrip, i, c.hook == hookPresent, func(n *state) {
 		n.slots[i].hook, n.slots[i].backOff = hookMissing, n.slots[i].machine == live
 	})
+	out = w.migrationFaults(s, i, out)
 	out = w.spend(s, out, hookTheft, faultHookTheft, i, c.hook == hookPresent, func(n *state) { n.slots[i].hook = hookForeign })
 	out = w.spend(s, out, failedProvisioning, faultFailedProvisioning, i, c.machine == live && c.host == noHost && !c.linked && !c.failed,
 		func(n *state) { n.slots[i].failed = true })

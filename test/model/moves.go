@@ -59,6 +59,7 @@ const (
 	revisionIsCorrected
 	exclusionIsTakenBack
 	foreignHookIsRemoved
+	migrationEnds
 	factIsKnownAgain
 	sizeIsChanged
 	defragmentationBegins
@@ -86,6 +87,7 @@ const (
 	faultGuardEnd
 	faultGuardChange
 	faultForeignHook
+	faultMigration
 	faultInstallerLoss
 	faultManifestLoss
 	faultDataLoss
@@ -150,6 +152,7 @@ var moveWords = [moveKinds]string{
 	revisionIsCorrected:      "a person corrects what broke the revision",
 	exclusionIsTakenBack:     "a person takes back that % is excluded from draining",
 	foreignHookIsRemoved:     "the owner of the other hook on machine % removes it",
+	migrationEnds:            "machine % has migrated",
 	factIsKnownAgain:         "what could not be read is readable again",
 	sizeIsChanged:            "an administrator changes the size in the install-config",
 	defragmentationBegins:    "% begins to defragment",
@@ -176,6 +179,7 @@ var moveWords = [moveKinds]string{
 	faultGuardEnd:           "the guard on % ends",
 	faultGuardChange:        "all guards differ from what is wanted now",
 	faultForeignHook:        "somebody adds another hook to machine %",
+	faultMigration:          "machine % begins to migrate to the other API",
 	faultInstallerLoss:      "the installer pod on % fails before it has done anything",
 	faultManifestLoss:       "the manifest of etcd on % is lost",
 	faultDataLoss:           "the data of etcd on % are lost",

@@ -163,6 +163,7 @@ func machineOf(s *state, i int) facts.Machine {
 	m := facts.Machine{
 		Name: machineNames[i], UID: string(machineNames[i]), Phase: "Provisioning", Deleting: c.machine == deleting,
 		Hook: facts.Hook(c.hook), ExcludedFromDrain: c.excluded, Zone: zones[i], HookBackOff: c.backOff,
+		ClusterAPI: c.api == clusterAPIRules, Migrating: c.migrates(),
 	}
 	if c.machineHasAddress() {
 		m.Addresses = addresses[s.addressOf(i)]

@@ -22,6 +22,8 @@ type slot struct {
 	machine                                         machineState
 	hook                                            hookState
 	linked, failed, bare, excluded, backOff, heldBy bool
+	// api is packed with what is shared.
+	api authority
 	// address is 0 for the slot's own address, or 1 + the slot whose address this host got.
 	address uint8
 	// deleted is the place of the Machine in the order of deletions, from 1; 0 in worlds that do not look at it.
@@ -312,6 +314,9 @@ func (s *state) pack(slots int, k *key) []uint64 {
 	for i := range slots {
 		p.put(uint64(s.slots[i].database), 2)
 	}
+	for i := range slots {
+		p.put(uint64(s.slots[i].api), 2)
+	}
 	k[slots] = p.word
 	p = packer{}
 	for _, n := range s.left {
@@ -334,6 +339,9 @@ func (s *state) unpack(words []uint64) {
 	}
 	for i := range slots {
 		s.slots[i].database = databaseState(u.get(2))
+	}
+	for i := range slots {
+		s.slots[i].api = authority(u.get(2))
 	}
 	u = unpacker{words[slots+1]}
 	for i := range s.left {

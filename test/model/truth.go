@@ -41,9 +41,9 @@ func (c *slot) learns() bool { return c.member != noMember && c.member != voter 
 func (c *slot) readyz() bool { return c.serving() && c.started() }
 
 // hookHolds: the Machine API waits for some hook before it drains this Machine. It does not without nodeRef, nor when
-// the Machine is excluded from draining.
+// the Machine is excluded from draining. Cluster API always waits.
 func (c *slot) hookHolds() bool {
-	return (c.hook != hookMissing || c.heldBy) && c.linked && !c.excluded
+	return (c.hook != hookMissing || c.heldBy) && (c.linked && !c.excluded || c.api == clusterAPIRules)
 }
 
 // addressOf returns the slot whose address a slot has.
@@ -110,7 +110,7 @@ func (w *world) votersThat(s *state, are func(*slot) bool) uint16 {
 
 // freeToGo: the machine controller may destroy the host at any moment without asking the budget.
 func (c *slot) freeToGo() bool {
-	return c.machine == deleting && !c.hookHolds() && (!c.linked || c.excluded)
+	return c.machine == deleting && !c.hookHolds() && (!c.linked || c.excluded || c.api == clusterAPIRules)
 }
 
 // claimed: some Node or Machine has the address of the member in slot i.

@@ -114,7 +114,7 @@ func slotWords(s *state, i int) string {
 	c := &s.slots[i]
 	parts := []string{memberWords[c.member], machineWords[c.machine], hostWords[c.host], processWords[c.etcd] + cutWords[c.cut], guardWords[c.guard]}
 	if c.machine != noMachine {
-		parts[1] += hookWords[c.hook]
+		parts[1] += authorityWords[c.api] + hookWords[c.hook]
 	}
 	if c.guardReady {
 		parts[4] += " and reported ready"

@@ -72,6 +72,8 @@ type scene struct {
 	// unready are hosts whose guards do not become Ready.
 	unready map[world.Host]bool
 	desired int
+	// addObjects, if set, completes what the scene has read.
+	addObjects func(*observe.Objects)
 
 	mu sync.Mutex
 	// between is called before the next patch reaches the API server.
@@ -346,6 +348,9 @@ func (s *scene) objects() observe.Objects {
 		objects.Budget = observe.Found(budget)
 	} else if !apierrors.IsNotFound(err) {
 		s.t.Fatal(err)
+	}
+	if s.addObjects != nil {
+		s.addObjects(&objects)
 	}
 	return objects
 }
