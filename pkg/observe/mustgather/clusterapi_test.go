@@ -11,14 +11,14 @@ import (
 )
 
 const (
-	entry        = `[{name: EtcdQuorumOperator, owner: clusteroperator/etcd}]`
-	oneEntry     = `lifecycleHooks: {preDrain: ` + entry + `}`
-	bothEntries  = `lifecycleHooks: {preDrain: ` + entry + `, preTerminate: ` + entry + `}`
-	preDrain     = `pre-drain.delete.hook.machine.cluster.x-k8s.io/EtcdQuorumOperator: clusteroperator/etcd`
-	preTerminate = `pre-terminate.delete.hook.machine.cluster.x-k8s.io/EtcdQuorumOperator: clusteroperator/etcd`
-	both         = preDrain + ", " + preTerminate
-	deleted      = `deletionTimestamp: "2026-01-01T00:00:00Z"`
-	masterRole   = `labels: {node-role.kubernetes.io/master: ""}, `
+	entry           = `[{name: EtcdQuorumOperator, owner: clusteroperator/etcd}]`
+	oneEntry        = `lifecycleHooks: {preDrain: ` + entry + `}`
+	bothEntries     = `lifecycleHooks: {preDrain: ` + entry + `, preTerminate: ` + entry + `}`
+	preDrain        = `pre-drain.delete.hook.machine.cluster.x-k8s.io/EtcdQuorumOperator: clusteroperator/etcd`
+	preTerminate    = `pre-terminate.delete.hook.machine.cluster.x-k8s.io/EtcdQuorumOperator: clusteroperator/etcd`
+	bothAnnotations = preDrain + ", " + preTerminate
+	deleted         = `deletionTimestamp: "2026-01-01T00:00:00Z"`
+	masterRole      = `labels: {node-role.kubernetes.io/master: ""}, `
 )
 
 func ofMachineAPI(authority, metadata, spec string) string {
@@ -62,13 +62,13 @@ func TestTheAuthoritativeObjectCounts(t *testing.T) {
 		"no twin":        {ofMachineAPI("MachineAPI", "", oneEntry), none, "old hooked"},
 		"a request that is not granted": {ofMachineAPI("MachineAPI", "", oneEntry+", authoritativeAPI: ClusterAPI"), none,
 			"old hooked"},
-		"a twin asks for the second hook": {ofMachineAPI("MachineAPI", "", oneEntry), ofClusterAPI(masterRole, both), "old unhooked"},
+		"a twin asks for the second hook": {ofMachineAPI("MachineAPI", "", oneEntry), ofClusterAPI(masterRole, bothAnnotations), "old unhooked"},
 		"the twin is a copy":              {ofMachineAPI("MachineAPI", "", bothEntries), ofClusterAPI(masterRole+deleted, ""), "old hooked"},
-		"migrated":                        {ofMachineAPI("ClusterAPI", "", ""), ofClusterAPI(masterRole, both), "new hooked ClusterAPI west"},
-		"migrated, without a role":        {ofMachineAPI("ClusterAPI", "", ""), ofClusterAPI("", both), "new hooked ClusterAPI west"},
+		"migrated":                        {ofMachineAPI("ClusterAPI", "", ""), ofClusterAPI(masterRole, bothAnnotations), "new hooked ClusterAPI west"},
+		"migrated, without a role":        {ofMachineAPI("ClusterAPI", "", ""), ofClusterAPI("", bothAnnotations), "new hooked ClusterAPI west"},
 		"migrated, without a status yet": {ofMachineAPI("ClusterAPI", "", bothEntries), "kind: Machine\nmetadata: {name: m, uid: new}\n",
 			"new unhooked ClusterAPI"},
-		"migrating":                {ofMachineAPI("Migrating", "", bothEntries), ofClusterAPI("", both), "old hooked migrating"},
+		"migrating":                {ofMachineAPI("Migrating", "", bothEntries), ofClusterAPI("", bothAnnotations), "old hooked migrating"},
 		"migrating, twin unhooked": {ofMachineAPI("Migrating", "", bothEntries), ofClusterAPI(deleted, ""), "old unhooked migrating deleting"},
 		"an unknown authority":     {ofMachineAPI("Other", "", oneEntry), none, "old hooked migrating"},
 		"new, for Cluster API":     {ofMachineAPI("", "", "authoritativeAPI: ClusterAPI"), none, "old unhooked migrating"},
@@ -77,15 +77,15 @@ func TestTheAuthoritativeObjectCounts(t *testing.T) {
 		"the twin is not gathered": {ofMachineAPI("ClusterAPI", "", bothEntries), "", "unknown"},
 		"a damaged file":           {ofMachineAPI("MachineAPI", "", bothEntries), "kind: Machine\nmetadata: 7\n", "unknown"},
 
-		"only in Cluster API":  {"", ofClusterAPI(masterRole, both), "new hooked ClusterAPI west"},
-		"with its own label":   {none, ofClusterAPI(`labels: {cluster.x-k8s.io/control-plane: ""}`, both), "new hooked ClusterAPI west"},
+		"only in Cluster API":  {"", ofClusterAPI(masterRole, bothAnnotations), "new hooked ClusterAPI west"},
+		"with its own label":   {none, ofClusterAPI(`labels: {cluster.x-k8s.io/control-plane: ""}`, bothAnnotations), "new hooked ClusterAPI west"},
 		"a worker":             {none, ofClusterAPI(`labels: {node-role.kubernetes.io/worker: ""}`, ""), ""},
 		"one hook of two":      {none, ofClusterAPI(masterRole, preDrain), "new unhooked ClusterAPI west"},
 		"one hook is left":     {none, ofClusterAPI(masterRole+deleted, preTerminate), "new hooked ClusterAPI deleting west"},
 		"the escape hatch":     {none, ofClusterAPI(masterRole+deleted, ""), "new unhooked ClusterAPI deleting west"},
-		"a wrong owner":        {none, ofClusterAPI(masterRole, both+"2"), "new wrong-owner ClusterAPI west"},
-		"the hook of another":  {none, ofClusterAPI(masterRole, both+", pre-drain.delete.hook.machine.cluster.x-k8s.io/x: z"), "new hooked ClusterAPI west held"},
-		"a copied drain label": {none, ofClusterAPI(masterRole, both+`, machine.openshift.io/exclude-node-draining: ""`), "new hooked ClusterAPI west"},
+		"a wrong owner":        {none, ofClusterAPI(masterRole, bothAnnotations+"2"), "new wrong-owner ClusterAPI west"},
+		"the hook of another":  {none, ofClusterAPI(masterRole, bothAnnotations+", pre-drain.delete.hook.machine.cluster.x-k8s.io/x: z"), "new hooked ClusterAPI west held"},
+		"a copied drain label": {none, ofClusterAPI(masterRole, bothAnnotations+`, machine.openshift.io/exclude-node-draining: ""`), "new hooked ClusterAPI west"},
 	} {
 		files := tree{}
 		for path, text := range map[string]string{
