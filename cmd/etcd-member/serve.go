@@ -41,14 +41,16 @@ func healthCommand() *cobra.Command {
 			defer client.Close()
 			c.Files["/revision"] = filepath.Join(r.DataDirectory, start.RevisionFile)
 			c.Files["/disabled"] = filepath.Join(r.HostFolder, start.DisabledFile)
-			c.Handlers = map[string]http.Handler{serve.StatusPath: &serve.Status{
+			status := &serve.Status{
 				Local: localHTTP, DataDirectory: r.DataDirectory, Disabled: func() bool { return start.IsDisabled(r.HostFolder) },
 				Data: func() (uint64, facts.MemberID) {
 					// Data that cannot be read is nobody's.
 					data, _ := start.ReadData(r.DataDirectory)
 					return data.Cluster, data.Member
 				},
-			}}
+			}
+			c.Handlers = map[string]http.Handler{serve.StatusPath: status}
+			go status.WatchSyncs(command.Context(), facts.SyncPeriod)
 			go func() {
 				if err := record.Programs(command.Context(), r.HostFolder); err != nil {
 					fmt.Fprintln(r.Log, err)

@@ -7,6 +7,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/internal/leader"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
@@ -21,6 +22,7 @@ type Decisions struct {
 	Defrag     defrag.Decision
 	Hooks      hook.Decision
 	Guard      guard.Decision
+	Leader     leader.Decision
 }
 
 // About returns the decisions about s. What s says is planned is not read; it comes from the decisions (rules R8.2, R18.1).
@@ -32,8 +34,20 @@ func About(s facts.Snapshot) Decisions {
 	s.PlannedInstall, s.PlannedDefragmentation = d.Rollout.Hold, d.Defrag.Hold
 	d.Snapshot = s
 	d.Hooks, d.Guard = hook.DecideView(view), guard.DecideView(view)
+	d.Leader = leader.DecideView(view, d.underWay())
 	d.advise(view)
 	return d
+}
+
+// underWay returns other work that a move of leadership waits for (rule R18.5); the zero Finding for none.
+func (d *Decisions) underWay() reason.Finding {
+	switch {
+	case d.Defrag.Hold != "":
+		return d.Defrag.Finding
+	case !d.Rollout.Stable.Holds():
+		return d.Rollout.Finding
+	}
+	return cmp.Or(d.Rollout.Busy(), d.Membership.Busy())
 }
 
 // advise fits the remedy of every finding to the cluster (rules R9.7, R12.7). Those about hooks and

@@ -1,4 +1,4 @@
-// Package decide asks the five cores about one Snapshot. About is the way in, for the operator, for explain and for tests.
+// Package decide asks the cores about one Snapshot. About is the way in, for the operator, for explain and for tests.
 //
 // The cores are below this folder, one question each:
 //
@@ -7,6 +7,7 @@
 //	guard       How many guards must stay, so that a drain waits?
 //	rollout     May a revision of the etcd pods be created, and which node takes it next?
 //	defrag      Which member may be defragmented now?
+//	leader      Does leadership move away from a slow disk? (in internal/leader)
 //
 // They share package facts (what was seen) and package reason (what is said). The guard is asked
 // last, since it closes its budget for the node whose voter is about to be away.

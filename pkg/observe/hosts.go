@@ -40,7 +40,7 @@ func exitStatus(container *corev1.ContainerStatus) facts.HostStatus {
 	return facts.HostStatus{}
 }
 
-// convertDisks gives each member what its host reports about the disk (rule R18.1).
+// convertDisks gives each member what its host reports about the disk (rules R18.1, R18.5).
 func (c *conversion) convertDisks() {
 	if len(c.Etcd.Hosts) == 0 {
 		return
@@ -51,6 +51,7 @@ func (c *conversion) convertDisks() {
 		if m == nil || probe.Status == nil {
 			continue
 		}
+		m.Syncs = c.Etcd.Hosts[m.NodeName].Status.Syncs
 		switch host, asked := c.Etcd.Hosts[m.NodeName]; {
 		case host.Status.FreeBytes != nil:
 			m.Disk = facts.Disk{Reported: true, FreeBytes: *host.Status.FreeBytes, DatabaseUsedBytes: probe.Status.DatabaseUsed}

@@ -46,6 +46,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/installer"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/internal/leader"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/internal/restored"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/internal/size"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/lease"
@@ -134,6 +135,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 			strips.AddFacts, func(s *facts.Snapshot) { installer.AddFacts(s, operand.SecretLister()) }, defragmentations.AddFacts, comparisons.AddFacts,
 			new(installer.MissingPods).AddFacts,
 			func(s *facts.Snapshot) { certs.AddFacts(s, operand.ConfigMapLister()) },
+			func(s *facts.Snapshot) { leader.AddFacts(s, operand.ConfigMapLister().ConfigMaps(operandNamespace)) },
 		},
 	})
 	shared := &pass.Operator{
@@ -158,6 +160,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		guard.New(shared, c.kube, guards),
 		changes.New(shared, etcd, fresh),
 		defrag.New(shared, etcd, c.kube.CoreV1(), fresh, defragmentations),
+		leader.New(shared, etcd, c.kube.CoreV1(), fresh),
 		compare.New(shared, etcd, comparisons),
 		endpoints.New(shared, c.kube.CoreV1()),
 		stockConditions(),

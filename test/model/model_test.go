@@ -114,7 +114,7 @@ func checkCited(t *testing.T, explored []*exploration) {
 	// could leave alone, and none begins with a bootstrap member, of which R15.2 speaks; small worlds have both.
 	seen := map[reason.Rule]bool{reason.R10_2: true, reason.R19: true, reason.R2_3: true, reason.R15_2: true}
 	for _, entry := range reason.Entries {
-		if slices.Contains([]string{"Certificates", "Backups", "Restores", "Defragmentation", "Hosts"}, entry.Group) {
+		if slices.Contains([]string{"Certificates", "Backups", "Restores", "Defragmentation", "Slow disks", "Hosts"}, entry.Group) {
 			// pkg/decide/certificates, backup and restore have worlds of their own.
 			continue
 		}

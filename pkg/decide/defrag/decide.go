@@ -113,8 +113,8 @@ func next(v *facts.View, eligible func(*facts.HostedMember) bool) *facts.HostedM
 	return leader
 }
 
-// successor returns the first other voter by name. All of them are healthy, and stay.
+// successor returns the first other voter by name, one with a slow disk last (rule R18.5). All are healthy, and stay.
 func successor(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
-	i := slices.IndexFunc(v.SortedMembers, func(m *facts.HostedMember) bool { return m != leader && !m.Learner })
-	return v.SortedMembers[i]
+	others := slices.DeleteFunc(slices.Clone(v.SortedMembers), func(m *facts.HostedMember) bool { return m == leader || m.Learner })
+	return others[max(0, slices.IndexFunc(others, func(m *facts.HostedMember) bool { return !m.Syncs.Slow().Holds() }))]
 }

@@ -30,6 +30,8 @@ type HostStatus struct {
 	Message string `json:"message,omitempty"`
 	// FreeBytes is the free space on the file system of the data directory; nil if it is not known.
 	FreeBytes *int64 `json:"freeBytes,omitempty"`
+	// Syncs is how long etcd's WAL syncs have taken lately.
+	Syncs SyncTimes `json:"walSyncs,omitzero"`
 }
 
 // NewHostStatus returns a status of the current format, with the message on one line of limited length.

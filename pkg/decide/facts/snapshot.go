@@ -32,6 +32,9 @@ type Snapshot struct {
 	Members []Member
 	// Leader is the member that a quorum of voters named as leader in their status; 0 when unknown.
 	Leader MemberID
+	// LeaderMoveList is true when LeaderMoves is the operator's whole record (rule R18.5).
+	LeaderMoveList Fact         `json:",omitzero"`
+	LeaderMoves    []LeaderMove `json:",omitempty"`
 	// StrayAlarms are the alarms that no listed member has. An alarm outlives its member, and etcd still rejects writes.
 	StrayAlarms []StrayAlarm `json:",omitempty"`
 
@@ -174,6 +177,8 @@ type Member struct {
 	DefragmentedLately bool
 	// Disk is what its host reports.
 	Disk Disk `json:",omitzero"`
+	// Syncs is how long its WAL syncs take, as its host reports.
+	Syncs SyncTimes `json:",omitzero"`
 
 	// AddressClaimed says whether a Node of any label, or (with a functional Machine API) a Machine of any role, has
 	// one of the member's addresses; false only after live reads.

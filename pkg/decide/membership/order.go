@@ -74,15 +74,20 @@ func failureDomain(machine *facts.Machine) string {
 }
 
 // nextLeader returns the voter that takes over leadership from subject (rule R6.7): the first by name that is healthy
-// and whose Machine stays. 0 when the subject does not lead or nobody qualifies; then etcd elects a leader by itself.
+// and whose Machine stays, one with a slow disk last (rule R18.5). 0 when the subject does not lead or nobody qualifies;
+// then etcd elects a leader by itself.
 func (p *draft) nextLeader(subject *facts.HostedMember) facts.MemberID {
 	if p.Leader == 0 || p.Leader != subject.ID {
 		return 0
 	}
+	var slow facts.MemberID
 	for _, m := range p.SortedMembers {
 		if m != subject && !m.Learner && m.IsHealthy() && m.Resolved() && !m.Leaves() {
-			return m.ID
+			if !m.Syncs.Slow().Holds() {
+				return m.ID
+			}
+			slow = cmp.Or(slow, m.ID)
 		}
 	}
-	return 0
+	return slow
 }

@@ -69,6 +69,7 @@ const (
 	R18_1 Rule = "R18.1"
 	R18_2 Rule = "R18.2"
 	R18_3 Rule = "R18.3"
+	R18_5 Rule = "R18.5"
 	R19   Rule = "R19"
 )
 
@@ -292,6 +293,21 @@ const (
 	SecretIsTaken               Reason = "SecretIsTaken"
 	CertificateWaitsForTrust    Reason = "CertificateWaitsForTrust"
 	RenewalIsLate               Reason = "RenewalIsLate"
+)
+
+// Slow disks.
+const (
+	DiskSlow                 Reason = "DiskSlow"
+	SyncTimesUnknown         Reason = "SyncTimesUnknown"
+	LeaderNotSlow            Reason = "LeaderNotSlow"
+	LeaderLeavesSlowDisk     Reason = "LeaderLeavesSlowDisk"
+	NoFasterDisk             Reason = "NoFasterDisk"
+	LeaderMoveHeld           Reason = "LeaderMoveHeld"
+	LeaderMoveWaits          Reason = "LeaderMoveWaits"
+	LeaderMoveWaitsForMember Reason = "LeaderMoveWaitsForMember"
+	LeaderMoveTooEarly       Reason = "LeaderMoveTooEarly"
+	LeaderDoesNotMoveBack    Reason = "LeaderDoesNotMoveBack"
+	LeaderMovesUnknown       Reason = "LeaderMovesUnknown"
 )
 
 // Defragmentation.
@@ -1033,6 +1049,41 @@ var Entries = []Entry{
 	{Reason: RenewalIsLate, Rule: R14_7, Group: "Certificates",
 		Message: "the certificate in the {subject} Secret in openshift-etcd is overdue for renewal: it expires on {other}",
 		Unblock: "see the EtcdCertSignerControllerProgressing condition in `oc describe etcd cluster`", DegradedAfter: 6 * time.Hour},
+	{Reason: DiskSlow, Rule: R18_5, Group: "Slow disks",
+		Message: "the disk with /var/lib/etcd on {subject} is slow: its WAL syncs have averaged 25 ms or more for at least 2 minutes",
+		Unblock: "run `iostat -x 5` on {subject} to see how busy the disk is, and give etcd a dedicated or faster one"},
+	{Reason: SyncTimesUnknown, Rule: R18_5, Group: "Slow disks",
+		Message: "not every voter's host reports its WAL sync times",
+		Unblock: "wait until each member has run this release for 3 minutes; if it lasts, check that the operator pod can reach " +
+			"port 9980 on the control-plane nodes"},
+	{Reason: LeaderNotSlow, Rule: R18_5, Group: "Slow disks",
+		Message: "the leader's disk is not known to be slow",
+		Unblock: Nothing},
+	{Reason: LeaderLeavesSlowDisk, Rule: R18_5, Group: "Slow disks",
+		Message: "leadership moves from {subject} to {other}, whose disk is much faster, once no backup or consistency check is running",
+		Unblock: Nothing},
+	{Reason: NoFasterDisk, Rule: R18_5, Group: "Slow disks",
+		Message: "{subject} stays the leader: no other voter is known to have a disk that is not slow and 4 times as fast",
+		Unblock: "check the storage of all control-plane nodes"},
+	{Reason: LeaderMoveHeld, Rule: R18_5, Group: "Slow disks",
+		Message: "{subject} stays the leader because of {other}",
+		Unblock: "wait for the end of the hold, or lift it with `oc etcd resume`"},
+	{Reason: LeaderMoveWaits, Rule: R18_5, Group: "Slow disks",
+		Message: "{subject} stays the leader for the time being: {other}",
+		Unblock: Nothing},
+	{Reason: LeaderMoveWaitsForMember, Rule: R18_5, Group: "Slow disks",
+		Message: "{subject} stays the leader until {other} is healthy and has no alarm, its node is Ready and not cordoned, and " +
+			"its guard pod is ready",
+		Unblock: "check {other} with `oc get nodes` and `oc get pods -n openshift-etcd -o wide`"},
+	{Reason: LeaderMoveTooEarly, Rule: R18_5, Group: "Slow disks",
+		Message: "{subject} stays the leader: the operator tries at most one move in 30 minutes",
+		Unblock: "wait; `oc get configmap etcd-leader-moves -n openshift-etcd -o yaml` has the time of the last one"},
+	{Reason: LeaderDoesNotMoveBack, Rule: R18_5, Group: "Slow disks",
+		Message: "{subject} stays the leader: {other} is faster, but leadership does not return to a disk for 24 hours after it has left",
+		Unblock: "if the disk of {other} has been repaired, run `oc delete configmap etcd-leader-moves -n openshift-etcd`"},
+	{Reason: LeaderMovesUnknown, Rule: R18_5, Group: "Slow disks",
+		Message: "{subject} stays the leader: the etcd-leader-moves ConfigMap has an entry that is not a member ID with a time in the past",
+		Unblock: "run `oc delete configmap etcd-leader-moves -n openshift-etcd`"},
 	{Reason: NothingToDefragment, Rule: R18_1, Group: "Defragmentation",
 		Message: "no member needs defragmentation",
 		Unblock: Nothing},

@@ -38,6 +38,7 @@ type Status struct {
 
 	// writing is held during a test write, so that a disk that hangs blocks only one thread.
 	writing sync.Mutex
+	syncs   syncWindow
 }
 
 // ServeHTTP implements http.Handler.
@@ -54,7 +55,7 @@ func (s *Status) read(ctx context.Context) facts.HostStatus {
 		free = new(int64(disk.Bavail) * disk.Bsize)
 	}
 	status := s.cause(ctx, free)
-	status.FreeBytes = free
+	status.FreeBytes, status.Syncs = free, s.syncs.times()
 	if s.Data != nil {
 		if cluster, member := s.Data(); member != 0 {
 			status.DataCluster, status.DataMember = strconv.FormatUint(cluster, 16), member.String()

@@ -15,7 +15,7 @@ func TestANewHostAnOlderOneAndOneThatHangs(t *testing.T) {
 			switch address {
 			case "192.0.2.1":
 				status := facts.NewHostStatus(facts.HostDiskFull, "why")
-				status.FreeBytes = new(int64(7))
+				status.FreeBytes, status.Syncs = new(int64(7)), facts.SyncTimes{Best: 1, Worst: 2}
 				return status, nil
 			case "192.0.2.2":
 				return facts.HostStatus{}, fmt.Errorf("the host answers %w", serve.ErrNotFound)
@@ -36,6 +36,9 @@ func TestANewHostAnOlderOneAndOneThatHangs(t *testing.T) {
 			for _, m := range view.SortedMembers {
 				m.Disk.DatabaseUsedBytes = 0
 				want := map[facts.NodeName]facts.Disk{"master-0": {Reported: true, FreeBytes: 7}, "master-2": {Unreadable: true}}[m.NodeName]
+				if m.Syncs != map[facts.NodeName]facts.SyncTimes{"master-0": {Best: 1, Worst: 2}}[m.NodeName] {
+					t.Errorf("%s: got sync times %+v", m.NodeName, m.Syncs)
+				}
 				if m.Disk != want || (m.Node.Etcd.Cause == facts.HostDiskFull) != want.Reported {
 					t.Errorf("%s: got %+v and %+v", m.NodeName, m.Disk, m.Node.Etcd)
 				}

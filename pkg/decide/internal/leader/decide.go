@@ -1,0 +1,79 @@
+package leader
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+)
+
+const (
+	// factor is how many times longer the leader's best period must be than the worst one of its successor.
+	factor = 4
+	// interval is the least time between two moves.
+	interval = 30 * time.Minute
+	// noReturn is how long a member gets no leadership after it was moved away. Its disk may be slow only while it leads.
+	noReturn = 24 * time.Hour
+)
+
+// Decision is a move of leadership, or the reason why the leader stays.
+type Decision struct {
+	// To is the voter that takes over from Snapshot.Leader; 0 for none.
+	To facts.MemberID
+	reason.Finding
+}
+
+// DecideView returns the decision. busy is other work that is under way; the zero Finding for none.
+func DecideView(v *facts.View, busy reason.Finding) Decision {
+	leader := v.Member(v.Leader)
+	if !v.MemberList.Holds() || leader == nil || !leader.Syncs.Slow().Holds() {
+		return Decision{Finding: reason.Finding{Reason: reason.LeaderNotSlow}}
+	}
+	say := func(r reason.Reason, other string) reason.Finding {
+		return reason.Finding{Reason: r, Subject: leader.Label(), Other: other}
+	}
+	faster := fasterThan(v, leader)
+	if len(faster) == 0 {
+		return Decision{Finding: say(reason.NoFasterDisk, "")}
+	}
+	// A hold on any node counts: an administrator who works on one host expects the others to stay as they are.
+	for _, hold := range v.Holds() {
+		if hold.InForce {
+			return Decision{Finding: say(reason.LeaderMoveHeld, hold.Label())}
+		}
+	}
+	for _, m := range v.SortedMembers {
+		if !m.IsHealthy() || !m.NoSpace.Fails() || !m.Learner && !v.StaysUp(m) {
+			return Decision{Finding: say(reason.LeaderMoveWaitsForMember, m.Label())}
+		}
+	}
+	next := slices.IndexFunc(faster, func(m *facts.HostedMember) bool {
+		return !slices.ContainsFunc(v.LeaderMoves, func(l facts.LeaderMove) bool { return l.From == m.ID && l.Ago < noReturn })
+	})
+	switch {
+	case busy.Reason != "":
+		return Decision{Finding: say(reason.LeaderMoveWaits, busy.Message())}
+	case !v.LeaderMoveList.Holds():
+		return Decision{Finding: say(reason.LeaderMovesUnknown, "")}
+	case next < 0:
+		return Decision{Finding: say(reason.LeaderDoesNotMoveBack, faster[0].Label())}
+	case slices.ContainsFunc(v.LeaderMoves, func(l facts.LeaderMove) bool { return l.Ago < interval }):
+		return Decision{Finding: say(reason.LeaderMoveTooEarly, "")}
+	}
+	return Decision{To: faster[next].ID, Finding: say(reason.LeaderLeavesSlowDisk, faster[next].Label())}
+}
+
+// fasterThan returns the voters whose disks are known not to be slow, and to be much faster than the leader's. The
+// fastest is first.
+func fasterThan(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember {
+	var faster []*facts.HostedMember
+	for _, m := range v.SortedMembers {
+		if !m.Learner && m.Syncs.Slow().Fails() && m.Syncs.Worst <= leader.Syncs.Best/factor {
+			faster = append(faster, m)
+		}
+	}
+	slices.SortStableFunc(faster, func(a, b *facts.HostedMember) int { return cmp.Compare(a.Syncs.Worst, b.Syncs.Worst) })
+	return faster
+}
