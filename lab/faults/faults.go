@@ -13,6 +13,9 @@ const (
 	SlowEvery = 200 * time.Millisecond
 )
 
+// SyncDelay is what a slow disk adds to each sync.
+const SyncDelay = 100 * time.Millisecond
+
 // Host is what a fault is done to.
 type Host interface {
 	Start() error
@@ -27,6 +30,8 @@ type Host interface {
 	// Slow and Signal are about the processes that run a program, or all if it is empty.
 	Slow(program string) error
 	Signal(program string, signal syscall.Signal) error
+	SlowDisk() error
+	HealDisk() error
 	StopKubelet() error
 	StartKubelet() error
 	LoseManifest() error
@@ -111,6 +116,11 @@ var All = []Fault{
 	{
 		Act:  Act{Name: "slow-etcd", Help: "stop etcd alone for 150 ms of every 200 ms", Do: func(h Host) error { return h.Slow("etcd") }},
 		Undo: resumeEtcd, Effect: Slow, OnEtcd: true, Often: 2,
+	},
+	{
+		Act:    Act{Name: "slow-disk", Help: "add 100 ms to each sync of the running etcd; needs strace and --fsync", Do: Host.SlowDisk},
+		Undo:   Act{Name: "heal-disk", Help: "undo slow-disk", Do: Host.HealDisk},
+		OnEtcd: true,
 	},
 	{
 		Act:    Act{Name: "kill-etcd", Help: "kill etcd (SIGKILL); the kubelet starts it again", Do: signalEtcd(unix.SIGKILL)},

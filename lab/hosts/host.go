@@ -58,6 +58,8 @@ type Host struct {
 	answers     *json.Decoder
 	// slow holds what is being slowed down, by program; all of the host is "".
 	slow map[string]*slowness
+	// tracer is the strace of the last SlowDisk. It exits with the etcd that it slows down.
+	tracer *process.Process
 }
 
 // cables numbers interfaces, whose names must not repeat: the kernel removes

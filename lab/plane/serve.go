@@ -254,6 +254,13 @@ func (t target) NewAddress() error {
 	return nil
 }
 
+func (t target) SlowDisk() error {
+	if !t.plane.options.Fsync {
+		return errors.New("etcd does not sync in this lab: start it with --fsync, or put `fsync: true` into the scenario")
+	}
+	return t.Host.SlowDisk(faults.SyncDelay)
+}
+
 func (t target) HoldBoot() error {
 	t.plane.holdBoot(t.name, true)
 	return nil

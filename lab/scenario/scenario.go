@@ -25,6 +25,8 @@ type Scenario struct {
 	IPFamilies []string `yaml:"ip-families"`
 	// PrivateEtcd keeps the API server's data out of the managed cluster.
 	PrivateEtcd bool `yaml:"private-etcd"`
+	// Fsync makes etcd wait for the disk, as --fsync does. The slow-disk fault needs it.
+	Fsync bool `yaml:"fsync"`
 	// MachineSet runs the operator of ControlPlaneMachineSets.
 	MachineSet bool `yaml:"machine-set"`
 	// ClusterAPI runs the Machine controller of Cluster API. A Machine migrates when its spec.authoritativeAPI changes.

@@ -626,6 +626,13 @@
   - function: pkg/observe.conversion.convertDefragmenting
     begin: return
   breaks: DefragControllerProgressing
+- scenario: slow-leader
+  rule: R18.5
+  about: the operator forgets from which disks it has moved leadership
+  changes:
+  - function: pkg/operator/internal/leader.readMoves
+    begin: return nil, facts.True
+  breaks: leadership does not move back
 - scenario: degraded-after-ten-minutes
   rule: R9.2
   about: the ClusterOperator leaves out what a controller reports

@@ -359,7 +359,7 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 	lab.ClusterAPI = s.ClusterAPI
 	lab.MachineSet, lab.APIServerOperator, lab.CertificatesLive = s.MachineSet, s.APIServerOperator, time.Duration(s.CertificatesLive)
 	lab.Bootstrap, lab.Delayed, lab.FormerOperator = s.Bootstrap, s.Delayed, s.FormerOperator
-	lab.Fsync, lab.Keep = options.fsync, filepath.Join(folder, "lab")
+	lab.Fsync, lab.Keep = options.fsync || s.Fsync, filepath.Join(folder, "lab")
 	if !s.ByHand {
 		lab.Operator, config.Operator = options.operator, options.operator
 	}
