@@ -18,7 +18,8 @@ func (p *draft) waitForMigrations() {
 			continue
 		}
 		p.allowed = slices.DeleteFunc(p.allowed, func(c candidate) bool {
-			waits := fullStrength || c.Machine == machine.Name
+			// A new peer URL changes no vote and needs no hook.
+			waits := c.Action != UpdatePeerURL && (fullStrength || c.Machine == machine.Name)
 			if waits {
 				p.refuse(c.Action, c.Target, reason.Finding{
 					Reason: reason.WaitingForMigration, Subject: p.label(c.Target), Other: string(machine.Name),
