@@ -21,6 +21,7 @@ const (
 	HTMLFile      = "report.html"
 	JSONFile      = "report.json"
 	DashboardFile = "dashboard.html"
+	SummaryFile   = "summary.svg"
 )
 
 // mostRowsOfTable bounds the tables of the page; the JSON file has everything.
@@ -34,8 +35,8 @@ var pageSource string
 
 var pageTemplate = template.Must(template.New("page").Parse(pageSource))
 
-// Write makes the report of a recording and puts it into folder, as HTMLFile and
-// as JSONFile, and DashboardFile if there are series. It returns the path of the HTML file.
+// Write makes the report of a recording and puts it into folder, as HTMLFile, JSONFile and
+// SummaryFile, and DashboardFile if there are series. It returns the path of the HTML file.
 func Write(folder string, recording history.Recording, verdict oracle.Verdict) (string, error) {
 	r := Build(recording, verdict)
 	if r.Dashboard != "" {
@@ -57,6 +58,9 @@ func Write(folder string, recording history.Recording, verdict oracle.Verdict) (
 	}
 	if err := os.WriteFile(filepath.Join(folder, JSONFile), append(data, '\n'), 0o644); err != nil {
 		return "", fmt.Errorf("keep the report: %w", err)
+	}
+	if err := os.WriteFile(filepath.Join(folder, SummaryFile), []byte(Summary(r)), 0o644); err != nil {
+		return "", fmt.Errorf("write the summary: %w", err)
 	}
 	path := filepath.Join(folder, HTMLFile)
 	if err := os.WriteFile(path, html.Bytes(), 0o644); err != nil {
