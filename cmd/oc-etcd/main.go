@@ -12,6 +12,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/preflight"
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/version"
 	"github.com/openshift/cluster-etcd-operator/internal/backupcmd"
+	"github.com/openshift/cluster-etcd-operator/internal/replacecmd"
 )
 
 func main() {
@@ -32,6 +33,7 @@ func newRoot(binary string) *cobra.Command {
 	root.AddCommand(
 		explain.NewCommand(),
 		preflight.NewCommand(),
+		replacecmd.New(),
 		backupcmd.NewList(),
 		backupcmd.NewTake(),
 		recoverCommand(),

@@ -702,3 +702,8 @@
   about: a healthy voter is removed before the desired number is lowered
   changes: *one-fewer
   breaks: no healthy voter is removed that desired needs [I1 R6.3]
+- scenario: replace-by-command
+  rule: R4.4
+  about: the hook of a deleting Machine is removed while it hosts a member
+  changes: *hosts-nobody
+  breaks: a deleting Machine keeps the hook while it hosts a member [I8 R4.4]

@@ -24,6 +24,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/command"
 	explaincommand "github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/explain"
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/preflight"
+	"github.com/openshift/cluster-etcd-operator/internal/replacecmd"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
@@ -43,6 +44,8 @@ type frontDoor struct {
 	kubeconfig string
 	mutex      sync.Mutex
 	requests   []*http.Request
+	// intercept may answer a request in place of the API server, and then returns true.
+	intercept func(http.ResponseWriter, *http.Request) bool
 }
 
 func newFrontDoor(t *testing.T, config *rest.Config, user string) *frontDoor {
@@ -57,8 +60,11 @@ func newFrontDoor(t *testing.T, config *rest.Config, user string) *frontDoor {
 	d.Server = httptest.NewServer(http.StripPrefix("/prefix", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		d.mutex.Lock()
 		d.requests = append(d.requests, r)
+		intercept := d.intercept
 		d.mutex.Unlock()
-		proxy.ServeHTTP(w, r)
+		if intercept == nil || !intercept(w, r) {
+			proxy.ServeHTTP(w, r)
+		}
 	})))
 	t.Cleanup(d.stop)
 	check(t, clientcmd.WriteToFile(clientcmdapi.Config{
@@ -74,7 +80,7 @@ func (d *frontDoor) stop() {
 
 func (d *frontDoor) run(ctx context.Context, out io.Writer, args ...string) int {
 	root := &cobra.Command{Use: "oc-etcd"}
-	root.AddCommand(explaincommand.NewCommand(), preflight.NewCommand())
+	root.AddCommand(explaincommand.NewCommand(), preflight.NewCommand(), replacecmd.New())
 	root.SetContext(ctx)
 	return command.Execute(root, append(args, "--kubeconfig", d.kubeconfig), out, out)
 }

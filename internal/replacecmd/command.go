@@ -1,0 +1,164 @@
+package replacecmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/openshift/cluster-etcd-operator/internal/livegather"
+	"github.com/openshift/cluster-etcd-operator/internal/replacement"
+	"github.com/openshift/cluster-etcd-operator/pkg/explain"
+)
+
+const (
+	// The cluster is read after each change, but not more often than settleTime, and at least every pollInterval.
+	settleTime   = time.Second
+	pollInterval = 5 * time.Second
+	// outageTimeout is how long the API server may be away. Its rollouts are part of a replacement.
+	outageTimeout = 15 * time.Minute
+)
+
+// New returns `replace`.
+func New() *cobra.Command {
+	var kubeconfig string
+	var dryRun bool
+	c := &cobra.Command{
+		Use:   "replace NODE",
+		Short: "Replace the Machine of a control-plane node, and follow it to the end",
+		Long: `Checks that the operator can replace the node safely, creates a copy of its Machine unless a ControlPlaneMachineSet
+will, deletes the old Machine, and prints each step until the new member votes and the old Machine is gone.
+
+NODE is the name of the node or of its Machine. You can interrupt the command at any time: run it again to continue.`,
+		Example: "  oc etcd replace master-0 --dry-run\n  oc etcd replace master-0",
+		Args:    cobra.ExactArgs(1),
+		PreRunE: func(c *cobra.Command, args []string) error {
+			// An unset shell variable must not select the current cluster, or a Machine without a node.
+			if args[0] == "" || c.Flags().Changed("kubeconfig") && kubeconfig == "" {
+				return errors.New("NODE and --kubeconfig must not be empty")
+			}
+			return nil
+		},
+		RunE: func(c *cobra.Command, args []string) error {
+			cluster, err := livegather.Connect(kubeconfig)
+			if err != nil {
+				return fmt.Errorf("find the cluster (--kubeconfig names one): %w", err)
+			}
+			ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
+			defer stop()
+			r := run{cluster: cluster, name: args[0], out: c.OutOrStdout()}
+			if err = r.replace(ctx, dryRun); err != nil && ctx.Err() != nil {
+				return errors.New("interrupted; etcd is not harmed, and the same command continues the replacement")
+			}
+			return err
+		},
+	}
+	c.Flags().StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig file of the cluster")
+	c.Flags().BoolVar(&dryRun, "dry-run", false, "check everything, print the plan and change nothing")
+	return c
+}
+
+// run is one run of the command.
+type run struct {
+	cluster *livegather.Cluster
+	out     io.Writer
+	// name is the argument, and old the Machine that it meant when the run began; empty if that was gone.
+	name, old string
+	// created: this run has created a Machine. deleted: it has seen the old one deleting, so that a later Machine of
+	// that name is another one.
+	created, deleted bool
+	// shown are the lines of the last reading, which are not printed again.
+	shown []string
+}
+
+func (r *run) replace(ctx context.Context, dryRun bool) error {
+	now, err := r.read(ctx, true)
+	if err != nil {
+		return err
+	}
+	if now.Action == replacement.Refuse || now.Action == replacement.Blocked && (dryRun || !now.Begun) {
+		return now.refusal()
+	}
+	// The API server checks rights and admission, so that the run does not stop halfway.
+	for _, action := range now.writes() {
+		if err := r.write(ctx, now, action, true); err != nil {
+			return err
+		}
+	}
+	for _, line := range now.plan(r.name) {
+		fmt.Fprintln(r.out, explain.Printable(line))
+	}
+	if dryRun {
+		fmt.Fprintln(r.out, "This was a dry run: nothing was changed.")
+		return nil
+	}
+	return r.follow(ctx, now)
+}
+
+// follow takes steps until the replacement is done, or needs an administrator.
+func (r *run) follow(ctx context.Context, now *reading) error {
+	changes, lastRead := r.cluster.Changes(ctx), time.Now()
+	for err := error(nil); ; now, err = r.read(ctx, false) {
+		if err == nil {
+			lastRead = time.Now()
+			r.show(now.progress()...)
+			switch now.Action {
+			case replacement.Done:
+				r.show(fmt.Sprintf("Done: %s is gone, and etcd has %d healthy voters", r.name, now.view.HealthyVoters))
+				return nil
+			case replacement.Refuse:
+				return now.refusal()
+			case replacement.Create, replacement.Delete:
+				if err = r.write(ctx, now, now.Action, false); permanent(err) {
+					return err
+				}
+			}
+		}
+		if err != nil && ctx.Err() == nil {
+			if time.Since(lastRead) > outageTimeout {
+				return fmt.Errorf("%w\nRun the same command again to continue", err)
+			}
+			r.show("Retrying: " + firstLine(err))
+		}
+		time.Sleep(settleTime)
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-changes:
+		case <-time.After(pollInterval):
+		}
+	}
+}
+
+// permanent reports whether a write would fail again.
+func permanent(err error) bool {
+	return errors.Is(err, errVanished) || apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err)
+}
+
+// show prints the lines that are new since the last call.
+func (r *run) show(lines ...string) {
+	for _, line := range lines {
+		if !slices.Contains(r.shown, line) {
+			r.print(line)
+		}
+	}
+	r.shown = lines
+}
+
+func (r *run) print(line string) {
+	fmt.Fprintln(r.out, time.Now().Format(time.TimeOnly), explain.Printable(line))
+}
+
+func firstLine(err error) string {
+	line, _, _ := strings.Cut(err.Error(), "\n")
+	return line
+}

@@ -1,0 +1,110 @@
+package replacecmd
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/internal/replacement"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/explain"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+)
+
+// writes returns the writes that are still to come.
+func (now *reading) writes() (actions []replacement.Action) {
+	if now.Action == replacement.Create {
+		actions = append(actions, replacement.Create)
+	}
+	if now.old != nil && now.old.DeletionTimestamp == nil {
+		actions = append(actions, replacement.Delete)
+	}
+	return actions
+}
+
+// plan lists the steps that are left.
+func (now *reading) plan(name string) []string {
+	var steps []string
+	add := func(applies bool, format string, args ...any) {
+		if applies {
+			steps = append(steps, fmt.Sprintf("  %d. ", len(steps)+1)+fmt.Sprintf(format, args...))
+		}
+	}
+	if now.old == nil {
+		return []string{"The Machine of " + name + " is gone, so there is nothing to create or delete."}
+	}
+	old, deletes := now.old.Name, slices.Contains(now.writes(), replacement.Delete)
+	add(now.Action == replacement.Create, "Create Machine %s as a copy of %s.", now.New, old)
+	add(deletes && now.New != "" && now.Dead, "Wait until Machine %s has a Ready node.", now.New)
+	add(deletes && now.New != "" && !now.Dead, "Wait until Machine %s has a healthy etcd member.", now.New)
+	add(deletes, "Delete Machine %s.", old)
+	add(now.set, "The ControlPlaneMachineSet creates a Machine from its template.")
+	add(now.Dead, "The operator removes the old member, which is down, and then adds the new one.")
+	add(!now.Dead, "The operator removes the old member once the new one votes.")
+	add(true, "The Machine API drains the old node and destroys its host.")
+	return append([]string{fmt.Sprintf("Plan for %s (%d of %d voters are healthy):", name, now.view.HealthyVoters, now.view.Voters)}, steps...)
+}
+
+// progress says how each Machine is, and what is waited for.
+func (now *reading) progress() []string {
+	var lines []string
+	for _, m := range now.view.SortedMachines {
+		member := "no member"
+		for _, h := range now.view.SortedMembers {
+			switch {
+			case h.Machine != m:
+			case h.Learner:
+				member = "a learner"
+			case h.IsHealthy():
+				member = "a healthy voter"
+			default:
+				member = "a voter that is not healthy"
+			}
+		}
+		if now.view.MemberList.Holds() {
+			lines = append(lines, fmt.Sprintf("Machine %s is %s and has %s", m.Name, cmp.Or(m.Phase, "new"), member))
+		}
+	}
+	if now.Action == replacement.Blocked {
+		lines = append(lines, "Waiting: "+now.Why)
+	}
+	return slices.Concat(lines, now.troubles(), now.operatorSays())
+}
+
+// troubles are the Machines' own words on why they get no host, or are not drained.
+func (now *reading) troubles() (lines []string) {
+	for i := range now.Objects.Machines.Items {
+		m := &now.Objects.Machines.Items[i]
+		for _, trouble := range observe.MachineTroubles(m) {
+			lines = append(lines, "Machine "+m.Name+": "+trouble)
+		}
+	}
+	return lines
+}
+
+// operatorSays returns what the operator has published about members, and about what holds the old Machine.
+func (now *reading) operatorSays() (lines []string) {
+	var document explain.Explanation
+	for _, c := range now.ConfigMaps {
+		if c.Name == explain.ConfigMap && json.Unmarshal([]byte(c.Data[explain.Key]), &document) != nil {
+			return nil
+		}
+	}
+	if m := document.Membership; m.Message != "" && m.Reason != string(reason.MembershipAsExpected) {
+		lines = append(lines, "Operator: "+m.Message)
+	}
+	for _, r := range document.Refused {
+		line := "Operator: " + r.Message
+		if (r.Action == "AddLearner" || r.Action == "PromoteLearner") && !slices.Contains(lines, line) &&
+			(now.old == nil || string(r.Machine) != now.old.Name) {
+			lines = append(lines, line)
+		}
+	}
+	for _, m := range document.Machines {
+		if now.old != nil && m.Name == now.old.Name && len(m.HeldBy) > 0 {
+			lines = append(lines, "Machine "+m.Name+" is held by "+m.HeldBy[0])
+		}
+	}
+	return lines
+}
