@@ -277,6 +277,8 @@ spec:
         and etcd_mvcc_db_total_size_in_bytes{job="etcd"} > 100 * 1024 * 1024) > 0.5
         unless on () (openshift_etcd:planned_work:last15m == 1
         unless on () max_over_time(openshift_etcd_operator_planned_work{kind="defragmentation"}[30m]) == 1)
+        unless on (node) max_over_time(openshift_etcd_operator_hold_in_force[15m]) == 1
+        unless on () max_over_time(openshift_etcd_operator_hold_in_force{node=""}[15m]) == 1
       for: 2h
       labels: {severity: warning, namespace: openshift-etcd}
       annotations:
@@ -356,6 +358,20 @@ spec:
           See the EtcdCertSignerControllerProgressing condition of the etcd resource, and follow its remedy now. When the CA expires, etcd
           members can no longer connect to each other.
         runbook: docs/alerts.md#etcdsignercaexpirationcritical
+    # A weekly window opens within eight days. Unlike `for`, the range is not reset when the operator's pod restarts.
+    - alert: etcdHoldForgotten
+      expr: >-
+        min by (node) (min_over_time(openshift_etcd_operator_hold_in_force[8d])) == 1
+        and on (node) max_over_time(openshift_etcd_operator_hold_in_force[1d] offset 8d)
+        and on (node) max_over_time(openshift_etcd_operator_hold_in_force[15m])
+      for: 30m
+      labels: {severity: warning, namespace: openshift-etcd}
+      annotations:
+        summary: A hold on {{ with $labels.node }}node {{ . }}{{ else }}the etcd resource{{ end }} has been in force for eight days.
+        description: >-
+          It delays upgrades, other rollouts and defragmentation of etcd. If it is no longer needed, run
+          oc etcd resume{{ with $labels.node }} {{ . }}{{ end }}.
+        runbook: docs/alerts.md#etcdholdforgotten
     - alert: etcdNotMonitored
       expr: absent(up{job="etcd"})
       for: 30m

@@ -12,6 +12,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/preflight"
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/version"
 	"github.com/openshift/cluster-etcd-operator/internal/backupcmd"
+	"github.com/openshift/cluster-etcd-operator/internal/holdcmd"
 	"github.com/openshift/cluster-etcd-operator/internal/replacecmd"
 )
 
@@ -36,6 +37,8 @@ func newRoot(binary string) *cobra.Command {
 		replacecmd.New(),
 		backupcmd.NewList(),
 		backupcmd.NewTake(),
+		holdcmd.NewHold(),
+		holdcmd.NewResume(),
 		recoverCommand(),
 		diffCommand(),
 		verifyCommand(),

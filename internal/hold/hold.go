@@ -52,8 +52,10 @@ func Parse(value string) (Hold, error) {
 // the administrator's time zone.
 func ParseTime(text string) (time.Time, error) {
 	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04Z07:00"} {
-		if t, err := time.Parse(layout, strings.ToUpper(text)); err == nil && !t.IsZero() {
-			return t.UTC().Truncate(time.Second), nil
+		t, err := time.Parse(layout, strings.ToUpper(text))
+		// The first second of year 1 would mean no end, and RFC 3339 cannot write year 10000.
+		if t = t.UTC().Truncate(time.Second); err == nil && t.Year() > 1 && t.Year() <= 9999 {
+			return t, nil
 		}
 	}
 	return time.Time{}, fmt.Errorf("%q is not a time with an offset, such as 2030-01-31T18:00Z or 2030-01-31T19:00+01:00", text)

@@ -707,3 +707,17 @@
   about: the hook of a deleting Machine is removed while it hosts a member
   changes: *hosts-nobody
   breaks: a deleting Machine keeps the hook while it hosts a member [I8 R4.4]
+- scenario: hold-during-rollout
+  rule: R20.2
+  about: every install overrides a hold
+  changes:
+  - function: pkg/decide/rollout.draft.overridesHold
+    begin: return true
+  breaks: count(revisions, .current == 2) == 1
+- scenario: replace-under-hold
+  rule: R20.3
+  about: a node without a voter waits for a hold too
+  changes:
+  - function: pkg/decide/rollout.draft.overridesHold
+    begin: return false
+  breaks: wait until not machine

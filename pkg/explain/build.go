@@ -65,7 +65,7 @@ func New(in Input) Explanation {
 		APIVersion: APIVersion, Kind: Kind, Source: in.Source, ObservedAt: timeOrNull(in.Snapshot.ObservedAt), Assumed: orEmpty(in.Assumed),
 		Facts: b.facts(), Quorum: b.quorum, Membership: b.membership(), Machines: b.machines(), Guard: b.guards(), Rollout: b.rollouts(),
 		PodTroubles: b.podTroubles(), Members: b.members(), Refused: b.refused(), Warnings: b.warnings(), Conditions: b.conditions(), Urgent: b.urgent(),
-		Restore: b.restore(), Diagnosis: in.Diagnosis, StockOperator: in.StockOperator,
+		Holds: b.holds(), Restore: b.restore(), Diagnosis: in.Diagnosis, StockOperator: in.StockOperator,
 	}
 	if in.Snapshot.ClusterID != 0 {
 		e.ClusterID = Text(strconv.FormatUint(in.Snapshot.ClusterID, 16))

@@ -69,6 +69,8 @@ type Explanation struct {
 	Conditions []Condition `json:"conditions"`
 	// Urgent is what no step of the operator mends, besides what membership waits for.
 	Urgent []Hold `json:"urgent"`
+	// Holds are the administrator's hold annotations, in force or not; left out if there are none.
+	Holds []Hold `json:"holds,omitempty"`
 	// Restore is left out unless the cluster was restored and has not had all its members since.
 	Restore *Restore `json:"restore,omitempty"`
 	// Diagnosis is the verdict on etcd's health. The command adds it; the document that the operator publishes has none.
@@ -209,7 +211,7 @@ type Guard struct {
 	Pods  []GuardPod `json:"pods"`
 }
 
-// Hold is one thing that drains wait for.
+// Hold is a finding with its remedy, such as one thing that drains wait for.
 type Hold struct {
 	Finding
 	Unblock string `json:"unblock"`

@@ -209,6 +209,7 @@ func (p *page) headline(e *Explanation) {
 		p.say("         ", remedy(q.Unblock))
 	}
 	p.restore(e)
+	p.holds(e)
 	if !e.growsBack() {
 		p.changes(e, label)
 	}

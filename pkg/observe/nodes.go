@@ -68,7 +68,7 @@ func (c *conversion) convertNode(from *corev1.Node) facts.Node {
 		Present:      facts.True,
 		ControlPlane: IsControlPlaneNode(from.Labels),
 		Cordoned:     from.Spec.Unschedulable,
-		Hold:         c.hold(facts.NodeName(from.Name), from.Annotations),
+		Hold:         HoldOf(facts.NodeName(from.Name), from.Annotations, c.At),
 		Deleting:     from.DeletionTimestamp != nil,
 		Ready:        nodeReady(from),
 		Etcd:         c.etcdPod(from.Name),

@@ -46,6 +46,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/installer"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/internal/holds"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/internal/leader"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/internal/restored"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/internal/size"
@@ -167,6 +168,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		delayedBootstrap(shared, c.kube.CoreV1()),
 		members.New(shared, c.kube.CoreV1()),
 		size.New(),
+		holds.New(),
 		restored.New(shared, c.kube.CoreV1()),
 		explanation.New(shared, c.kube.CoreV1()),
 		metrics.NewHistory(shared, c.kube.CoreV1().ConfigMaps(operandNamespace)),

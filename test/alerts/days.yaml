@@ -89,3 +89,42 @@ tests:
   - expr: *firing
     eval_time: 2h
     exp_samples: [{labels: '{alertname="etcdExcessiveDatabaseGrowth",severity="warning"}', value: 1}]
+
+- name: Holds are forgotten, one of them across a restart of the operator. A weekly window and a new node raise nothing.
+  interval: 10m
+  input_series:
+  - {series: 'openshift_etcd_operator_hold_in_force{pod="old"}', values: 1x1200}
+  - {series: 'openshift_etcd_operator_hold_in_force{node="a",pod="old"}', values: 1x600 stale}
+  - {series: 'openshift_etcd_operator_hold_in_force{node="a",pod="new"}', values: _x604 1x570 0x30}
+  - {series: 'openshift_etcd_operator_hold_in_force{node="weekly",pod="old"}', values: 1x100 0x5 1x1001 0x5 1x90}
+  - {series: 'openshift_etcd_operator_hold_in_force{node="new",pod="old"}', values: _x600 1x600}
+  promql_expr_test:
+  - {expr: &forgotten 'count by (alertname, node) (ALERTS{alertstate="firing",alertname="etcdHoldForgotten"})', eval_time: 191h, exp_samples: []}
+  - {expr: *forgotten, eval_time: 197h, exp_samples: [{labels: '{alertname="etcdHoldForgotten"}', value: 1}]}
+  alert_rule_test:
+  - eval_time: 193h
+    alertname: etcdHoldForgotten
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: openshift-etcd}
+      exp_annotations:
+        summary: A hold on the etcd resource has been in force for eight days.
+        description: It delays upgrades, other rollouts and defragmentation of etcd. If it is no longer needed, run oc etcd resume.
+        runbook: docs/alerts.md#etcdholdforgotten
+    - exp_labels: {severity: warning, namespace: openshift-etcd, node: a}
+      exp_annotations:
+        summary: A hold on node a has been in force for eight days.
+        description: It delays upgrades, other rollouts and defragmentation of etcd. If it is no longer needed, run oc etcd resume a.
+        runbook: docs/alerts.md#etcdholdforgotten
+
+- name: Free space that a hold leaves in place raises no alert until the hold has ended.
+  interval: 10m
+  input_series:
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="a"}', values: 2e9x60}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="a"}', values: 8e8x60}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="b"}', values: 2e9x60}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="b"}', values: 8e8x60}
+  - {series: openshift_etcd_operator_hold_in_force, values: 1x30 0x30}
+  - {series: 'openshift_etcd_operator_hold_in_force{node="b"}', values: 1x60}
+  promql_expr_test:
+  - {expr: &fragmented 'count by (node) (ALERTS{alertstate="firing",alertname="etcdDatabaseHighFragmentationRatio"})', eval_time: 5h, exp_samples: []}
+  - {expr: *fragmented, eval_time: 8h, exp_samples: [{labels: '{node="a"}', value: 1}]}

@@ -94,7 +94,7 @@ func checkCitations(t *testing.T, checkers []*checker) {
 	cited := map[string]bool{}
 	for _, entry := range reason.Entries {
 		// pkg/decide/certificates, backup, restore and defrag have worlds of their own, and so have the causes that hosts report.
-		if slices.Contains([]string{"Certificates", "Backups", "Restores", "Defragmentation", "Slow disks", "Hosts"}, entry.Group) {
+		if slices.Contains([]string{"Certificates", "Backups", "Restores", "Defragmentation", "Slow disks", "Holds", "Hosts"}, entry.Group) {
 			cited[string(entry.Rule)], cited[string(entry.Reason)] = true, true
 		}
 	}

@@ -69,6 +69,9 @@ func (e *examiner) checkMove(s *state, t *truth, d *decisions, m *step) string {
 	if what := e.checkMigration(s, t, m); what != "" {
 		return what
 	}
+	if what := e.checkHold(s, t, m); what != "" {
+		return what
+	}
 	if what := e.checkLock(s, t, m); what != "" {
 		return what
 	}
@@ -321,6 +324,10 @@ func (e *examiner) checkEviction(s *state, t *truth, m *step) string {
 // isGoal: all machines are current and none is deleting, as many vote as should (those of the machines, up to desired + 1), all are healthy and guarded, nobody is
 // cordoned, every node runs the latest revision, and nothing is left to be done or reported.
 func (e *examiner) isGoal(s *state, t *truth, d *decisions) bool {
+	s, drainsPass := e.withHeldWorkDone(s)
+	if !drainsPass {
+		return false
+	}
 	machines, learners := 0, 0
 	for i := range e.slots {
 		c := &s.slots[i]

@@ -32,6 +32,7 @@ const (
 	dataLoss
 	fragmentation
 	resize
+	holding
 	blinding
 	faultKinds
 )
@@ -66,6 +67,7 @@ var faultNames = [faultKinds]string{
 	installerLoss:      "failed installer pods",
 	manifestLoss:       "lost manifests",
 	dataLoss:           "lost data",
+	holding:            "beginnings and ends of a hold",
 	fragmentation:      "fragmented databases",
 	resize:             "changes of size",
 	blinding:           "unreadable facts",

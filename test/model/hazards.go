@@ -13,6 +13,7 @@ func (w *world) faultMoves(s *state, t *truth, out []step) []step {
 		out = w.spend(s, out, extraMachine, faultExtraMachine, i, true, func(n *state) { w.newMachine(n, i) })
 	}
 	out = w.spend(s, out, revisionWish, faultRevisionWish, -1, !s.wanted, func(n *state) { n.wanted = true })
+	out = w.spend(s, out, holding, faultHold, -1, true, func(*state) {})
 	if w.somethingToForget(s) {
 		out = w.spend(s, out, operatorCrash, faultOperatorCrash, -1, true, func(n *state) {
 			for i := range n.slots {

@@ -70,7 +70,9 @@ func exploreAll(t *testing.T, worlds []*world, least uint64) []*exploration {
 }
 
 // neverTaken are moves that no world of the default size takes, with the reason.
-var neverTaken = map[moveKind]string{}
+var neverTaken = map[moveKind]string{
+	faultHold: "only the worlds of TestHolds grant it",
+}
 
 func checkTaken(t *testing.T, explored []*exploration) {
 	for kind := range moveKinds {
@@ -114,7 +116,7 @@ func checkCited(t *testing.T, explored []*exploration) {
 	// could leave alone, and none begins with a bootstrap member, of which R15.2 speaks; small worlds have both.
 	seen := map[reason.Rule]bool{reason.R10_2: true, reason.R19: true, reason.R2_3: true, reason.R15_2: true}
 	for _, entry := range reason.Entries {
-		if slices.Contains([]string{"Certificates", "Backups", "Restores", "Defragmentation", "Slow disks", "Hosts"}, entry.Group) {
+		if slices.Contains([]string{"Certificates", "Backups", "Restores", "Defragmentation", "Slow disks", "Holds", "Hosts"}, entry.Group) {
 			// pkg/decide/certificates, backup and restore have worlds of their own.
 			continue
 		}

@@ -92,6 +92,7 @@ const (
 	faultManifestLoss
 	faultDataLoss
 	faultFragmentation
+	faultHold
 	faultBlinding
 
 	moveKinds
@@ -183,6 +184,7 @@ var moveWords = [moveKinds]string{
 	faultInstallerLoss:      "the installer pod on % fails before it has done anything",
 	faultManifestLoss:       "the manifest of etcd on % is lost",
 	faultDataLoss:           "the data of etcd on % are lost",
+	faultHold:               "an administrator's hold begins or ends",
 	faultFragmentation:      "half of the database of % becomes free space",
 	faultBlinding:           "something cannot be read any more",
 }

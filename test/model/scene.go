@@ -113,6 +113,7 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 	if w.apiServers {
 		sc.drawAPIServers(w, s)
 	}
+	sc.drawHold(w, s)
 	sc.blind(s)
 	if sc.snap.Desired.Replicas == 1 {
 		sc.snap.Desired, sc.snap.Grown = facts.NewView(&sc.snap).Size()

@@ -30,6 +30,8 @@ type world struct {
 	granted faults
 	// sizes are what each resize writes into the install-config.
 	sizes []int
+	// holdsNode: a hold is on the first Node, not on the etcd resource. upgrades: a new revision is an upgrade.
+	holdsNode, upgrades bool
 	// blinds are the facts that a blinding can take away.
 	blinds []blindness
 	// start changes the state that the exploration starts from; begins says in words how.

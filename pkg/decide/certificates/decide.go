@@ -48,6 +48,7 @@ func Decide(f Facts) Decision {
 	f.APIServers = slices.SortedFunc(slices.Values(f.APIServers), func(a, b APIServer) int { return cmp.Compare(a.Name, b.Name) })
 	p := draft{Facts: &f, Decision: Decision{Issue: map[string]CA{}}}
 	p.trusted = p.trustedByAll()
+	p.judgeHolds()
 	p.judgeSigner()
 	p.judgeBundle()
 	p.replaceBad()
@@ -120,6 +121,8 @@ func (p *draft) judgeSigner() {
 		return
 	case p.trusted.Stored.Holds() && !p.valid(p.trusted):
 		// Either the clocks are wrong, or members have ceased to speak with each other.
+		return
+	case p.rotationIsHeld():
 		return
 	case p.OtherChanges != "":
 		p.wait(reason.SignerWaitsForOther, p.Secret, p.OtherChanges)
@@ -251,7 +254,7 @@ func (p *draft) change() {
 			continue
 		}
 		from := p.successor(leaf)
-		if from == "" {
+		if from == "" || p.renewalIsHeld(leaf) {
 			continue
 		}
 		if leaf.Node != "" && node == "" {

@@ -4,6 +4,7 @@
 //
 //	facts.go     what is asked about
 //	decide.go    the answers
+//	hold.go      what an administrator's hold delays
 //	restored.go  when hosts may get the certificates of a restored backup
 //
 // pkg/operator/certs carries them out. It begins anew with what is stored, so it may end at any moment.

@@ -35,6 +35,10 @@ type Facts struct {
 	Asked bool
 	// OtherChanges names the Secret of another signer that certificates change to; empty for none.
 	OtherChanges string
+	// Holds are the administrator's holds that are in force.
+	Holds []facts.Hold
+	// HoldsOverridden: the rotation of this or of the other signer is known to override them.
+	HoldsOverridden bool
 
 	// Bundle has the CAs that are to be trusted, as stored.
 	Bundle []CA

@@ -53,8 +53,8 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 		// Hosts defragment a full etcd (rule R18.3).
 		return wait(reason.Finding{Reason: reason.MemberOutOfSpace, Subject: v.SortedMembers[i].Label()})
 	}
-	// A member without room does not hold up the others.
-	m := next(v, hasRoom)
+	// A member without room, or on a held Node, does not hold up the others.
+	m := next(v, func(m *facts.HostedMember) bool { return hasRoom(m) && v.HoldOn(m.NodeName) == nil })
 	if m == nil {
 		m = next(v, func(*facts.HostedMember) bool { return true })
 	}
@@ -63,6 +63,13 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 	}
 	if !v.MayDefragment.Holds() {
 		return wait(reason.Finding{Reason: reason.DefragmentationOff, Subject: m.Label()})
+	}
+	if hold := v.HoldOn(m.NodeName); hold != nil {
+		return wait(reason.Finding{Reason: reason.DefragmentationHeld, Subject: m.Label(), Other: hold.Label()})
+	}
+	to := successor(v, m)
+	if hold := v.HoldOn(to.NodeName); hold != nil && m.ID == v.Leader {
+		return wait(reason.Finding{Reason: reason.DefragmentationHeld, Subject: m.Label(), Other: hold.Label()})
 	}
 	for _, voter := range v.SortedMembers {
 		if !voter.Learner && !v.StaysUp(voter) {
@@ -86,7 +93,6 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 	case !v.BudgetClosed():
 		d.Step, d.Reason = CloseBudget, reason.DefragmentationWaitsForBudget
 	case m.ID == v.Leader:
-		to := successor(v, m)
 		d.Step, d.Reason, d.MoveLeaderTo, d.Other = MoveLeader, reason.LeaderHandsOver, to.ID, to.Label()
 	}
 	return d
@@ -114,7 +120,12 @@ func next(v *facts.View, eligible func(*facts.HostedMember) bool) *facts.HostedM
 }
 
 // successor returns the first other voter by name, one with a slow disk last (rule R18.5). All are healthy, and stay.
+// It returns one on a held node only if all others are held (rule R20.2).
 func successor(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
 	others := slices.DeleteFunc(slices.Clone(v.SortedMembers), func(m *facts.HostedMember) bool { return m == leader || m.Learner })
-	return others[max(0, slices.IndexFunc(others, func(m *facts.HostedMember) bool { return !m.Syncs.Slow().Holds() }))]
+	free := slices.DeleteFunc(slices.Clone(others), func(m *facts.HostedMember) bool { return v.HoldOn(m.NodeName) != nil })
+	if len(free) == 0 {
+		return others[0]
+	}
+	return free[max(0, slices.IndexFunc(free, func(m *facts.HostedMember) bool { return !m.Syncs.Slow().Holds() }))]
 }

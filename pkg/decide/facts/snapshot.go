@@ -72,6 +72,8 @@ type Snapshot struct {
 	UnsafeNonHA bool
 	// Hold is the administrator's hold on the etcd resource. Decisions ask View.HoldOn.
 	Hold Hold `json:",omitzero"`
+	// RotationOverridesHold: a CA must be rotated in spite of a hold, and that needs a rollout (rule R20.3).
+	RotationOverridesHold bool `json:",omitempty"`
 
 	// EndpointsKnown is true when ConfigMap etcd-endpoints in openshift-etcd was read and every value is an IP.
 	EndpointsKnown Fact

@@ -93,7 +93,7 @@ func (p *draft) doubt() reason.Finding {
 	case p.Topology == facts.DualReplica && p.ExternalEtcd == facts.Unknown:
 		return reason.Finding{Reason: reason.ExternalEtcdUnknown}
 	}
-	if owners := p.doubtOfOwners(); owners.Reason != "" || p.VersionCurrent.Holds() {
+	if owners := p.doubtOfOwners(); owners.Reason != "" || p.VersionCurrent.Holds() || p.upgradeIsHeld() {
 		return owners
 	}
 	// It comes last: blocksUpgrade relies on all else being known.
@@ -154,7 +154,7 @@ func (p *draft) withoutGuards() Decision {
 func (p *draft) readNodes() {
 	for _, g := range p.SortedGuards {
 		if n := p.at(g.Node); n.guard == nil {
-			n.guard = g
+			n.guard = p.underHold(g)
 		}
 	}
 	for _, m := range p.SortedMembers {

@@ -71,6 +71,10 @@ const (
 	R18_3 Rule = "R18.3"
 	R18_5 Rule = "R18.5"
 	R19   Rule = "R19"
+	R20_1 Rule = "R20.1"
+	R20_2 Rule = "R20.2"
+	R20_3 Rule = "R20.3"
+	R20_4 Rule = "R20.4"
 )
 
 // Reason is a stable CamelCase word for what is done or waited for; conditions, events, metrics and scripts show it.
@@ -329,6 +333,21 @@ const (
 	DrainsWaitForDefragmentation  Reason = "DrainsWaitForDefragmentation"
 	DatabaseFillsUp               Reason = "DatabaseFillsUp"
 )
+
+// Holds.
+const (
+	HoldInForce           Reason = "HoldInForce"
+	HoldWindowOpen        Reason = "HoldWindowOpen"
+	HoldEnded             Reason = "HoldEnded"
+	HoldInvalid           Reason = "HoldInvalid"
+	InstallHeld           Reason = "InstallHeld"
+	DefragmentationHeld   Reason = "DefragmentationHeld"
+	RotationHeld          Reason = "RotationHeld"
+	RotationOverridesHold Reason = "RotationOverridesHold"
+)
+
+// waitOrResume is the remedy of everything that an administrator's hold delays.
+const waitOrResume = "wait, or end the hold with `oc etcd resume`, followed by the node's name if the hold is on a node"
 
 // Backups.
 const (
@@ -1136,6 +1155,30 @@ var Entries = []Entry{
 	{Reason: DatabaseFillsUp, Rule: R18_3, Group: "Defragmentation",
 		Message: "the database will be full in {other}: it grows by {subject} a day",
 		Unblock: "delete unneeded objects, or stop what creates them; see docs/alerts.md#etcddatabasefillsup"},
+	{Reason: HoldInForce, Rule: R20_4, Group: "Holds",
+		Message: "a hold on {subject} delays rollouts, defragmentation, planned rotation and leader moves until {other}",
+		Unblock: waitOrResume},
+	{Reason: HoldWindowOpen, Rule: R20_4, Group: "Holds",
+		Message: "the maintenance window of {subject} is open until {other}",
+		Unblock: Nothing},
+	{Reason: HoldEnded, Rule: R20_4, Group: "Holds",
+		Message: "the hold on {subject} ({other}) no longer delays anything",
+		Unblock: Nothing},
+	{Reason: HoldInvalid, Rule: R20_1, Group: "Holds",
+		Message: "the etcd.openshift.io/hold annotation on {subject} is invalid, and counts as a hold without an end: {other}",
+		Unblock: "replace it with `oc etcd hold`, or remove it with `oc etcd resume`; add the node's name if it is on a node", DegradedAfter: AtOnce},
+	{Reason: InstallHeld, Rule: R20_2, Group: "Holds",
+		Message: "the install on node {subject} is waiting for {other}",
+		Unblock: waitOrResume},
+	{Reason: DefragmentationHeld, Rule: R20_2, Group: "Holds",
+		Message: "the defragmentation of {subject} is waiting for {other}",
+		Unblock: waitOrResume},
+	{Reason: RotationHeld, Rule: R20_2, Group: "Holds",
+		Message: "the rotation of the {subject} CA or of its certificates is waiting for {other}",
+		Unblock: waitOrResume},
+	{Reason: RotationOverridesHold, Rule: R20_3, Group: "Holds",
+		Message: "the {subject} CA is unusable or has less than 380 days left, so its rotation and rollouts go on in spite of holds",
+		Unblock: Nothing},
 	{Reason: BackupsCurrent, Rule: R16_1, Group: "Backups",
 		Message: "the host has a backup from this hour",
 		Unblock: Nothing},

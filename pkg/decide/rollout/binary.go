@@ -23,6 +23,8 @@ func MayTakeBinary(v *facts.View, name facts.NodeName) bool {
 	case n.hostsVoter.Holds() && n.isDown():
 		// It has nothing to lose, and the build may be the fix.
 		return true
+	case p.HoldOn(name) != nil:
+		return false
 	}
 	return p.otherVoterNode(name, (*revisionNode).installs) == "" &&
 		p.HealthyVoters == p.Voters && p.Desired.Known() && p.Voters >= p.Desired.Replicas

@@ -64,7 +64,9 @@ func (c Comparisons) Begin(s Situation) (Comparisons, bool) {
 	c.due = c.due || c.at.IsZero() && s.DifferedBefore
 	upToDate := votersUpToDate(s.View)
 	needed := waits || upToDate && (c.due || c.deviation != "" || s.Upgrading)
-	idle := upToDate && s.HealthyVoters > 1 && !s.MembersChange && s.PlannedDefragmentation == ""
+	// A held rollout must not stop the daily comparison (rule R20.3).
+	held := s.Rollout == reason.InstallHeld && s.PlannedInstall == "" && s.HealthyVoters == s.Voters
+	idle := (upToDate || held) && s.HealthyVoters > 1 && !s.MembersChange && s.PlannedDefragmentation == ""
 	if (needed || !idle) && c.failure.Reason == reason.DailyComparisonFailed {
 		// Nobody tries that one again now.
 		c.failure = reason.Finding{}

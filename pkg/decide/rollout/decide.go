@@ -30,7 +30,7 @@ func DecideView(v *facts.View) Decision {
 		if p.isCurrent(n) {
 			continue
 		}
-		permission := p.judgeInstall(n)
+		permission := p.judgeInstallOrHold(n)
 		d.Install = append(d.Install, permission)
 		if permission.Answer == MayBeNext && (next == nil || p.precedence(n) < p.precedence(next)) {
 			next = n

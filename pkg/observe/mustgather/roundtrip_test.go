@@ -29,6 +29,7 @@ func worlds() map[string]facts.Snapshot {
 		"a healthy cluster":                      factstest.New(),
 		"a machine being replaced":               factstest.New(factstest.Learner(d), factstest.Deleting(a)),
 		"a dead host whose node is gone":         factstest.New(factstest.Unhealthy(a, 0), factstest.NodeGone(a), factstest.Deleting(a), factstest.Member(a, func(m *facts.Member) { m.Fragmented = facts.Unknown })),
+		"holds on the cluster and on a node":     factstest.New(factstest.Held(), factstest.Held(b)),
 		"an orphan":                              factstest.New(factstest.Voter(d), factstest.Orphaned(d, 0)),
 		"a cluster without a Machine API":        factstest.New(factstest.Waiting(d), factstest.NoMachineAPI(), factstest.Facts(func(s *facts.Snapshot) { s.MachineList = facts.False })),
 		"a stripped hook and a cordoned node":    factstest.New(factstest.Released(a), factstest.Cordoned(b)),

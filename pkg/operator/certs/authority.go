@@ -101,6 +101,7 @@ func (r *reconciler) changes(a *authority) bool {
 func (r *reconciler) judge(ctx context.Context, a *authority, p *pass.Pass) *judged {
 	j := &judged{authority: a, facts: r.factsOf(a), known: r.known(a)}
 	j.facts.Installed = p.Snapshot.BootstrapComplete
+	j.facts.Holds, j.facts.HoldsOverridden = holdsIn(p), p.Snapshot.RotationOverridesHold
 	for _, other := range r.changing {
 		if other != a {
 			j.facts.OtherChanges = other.signer

@@ -20,6 +20,7 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/tools/cache"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -49,8 +50,9 @@ type controller struct {
 	served map[string]*x509.Certificate
 	// changed: a Secret or a bundle may have changed since the last reconciliation.
 	changed atomic.Bool
-	// leaves and result come from the last reconciliation. They are valid up to the time in until.
+	// leaves, holds and result come from the last reconciliation. They are valid up to the time in until.
 	leaves []leaf
+	holds  []facts.Hold
 	result pass.Result
 	until  time.Time
 }
@@ -69,7 +71,7 @@ func New(o *pass.Operator, kube kubernetes.Interface, informers informers.Shared
 			},
 		})
 	}
-	return pass.Controller{Name: Name, Act: c.act}
+	return pass.Controller{Name: Name, Act: c.act, Conditions: conditions}
 }
 
 // note asks for a pass, and makes that pass reconcile.
@@ -83,15 +85,16 @@ func (c *controller) note(object any) {
 }
 
 func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
-	if !p.Snapshot.NodeList.Holds() {
+	// The etcd resource may have a hold.
+	if !p.Snapshot.NodeList.Holds() || p.Objects.Etcd.Exists == facts.Unknown {
 		return pass.Result{Unread: true}
 	}
 	now := c.Clock.Now()
 	if !clocksAgree(now, p.Objects.Nodes.Items) && !c.agreesWithRestore(ctx, now) {
 		return pass.Result{Unread: true, Findings: pass.Say(reason.Finding{Reason: reason.ClocksDisagree})}
 	}
-	leaves := leavesOf(p.Snapshot.Nodes)
-	if !c.changed.Swap(false) && now.Before(c.until) && reflect.DeepEqual(leaves, c.leaves) {
+	leaves, holds := leavesOf(p.Snapshot.Nodes), holdsIn(p)
+	if !c.changed.Swap(false) && now.Before(c.until) && reflect.DeepEqual(leaves, c.leaves) && slices.Equal(holds, c.holds) {
 		return c.result
 	}
 	ctx, cancel := context.WithTimeout(ctx, limit)
@@ -111,7 +114,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 		c.until = now.Add(probeAgain)
 	}
 	r.Progress = r.Findings
-	c.leaves, c.result = leaves, r.Result
+	c.leaves, c.holds, c.result = leaves, holds, r.Result
 	return r.Result
 }
 

@@ -280,7 +280,9 @@ func (b *bench) passOf(heartbeat time.Time, edits ...world.Edit) pass.Pass {
 			}}},
 		})
 	}
-	return pass.Pass{Decisions: decide.About(s), Objects: observe.Objects{Nodes: observe.Listed(nodes), KubeAPIServer: observe.Found(servers)}}
+	return pass.Pass{Decisions: decide.About(s), Objects: observe.Objects{
+		Etcd: observe.Found(&operatorv1.Etcd{}), Nodes: observe.Listed(nodes), KubeAPIServer: observe.Found(servers),
+	}}
 }
 
 func (b *bench) degraded() string { return b.etcd.Condition(Name + "Degraded").Reason }

@@ -48,6 +48,9 @@ var (
 	planned = describe("planned_work",
 		"1 during planned work: a machine is replaced (replacement), a revision is installed (rollout), a member is defragmented (defragmentation), or a node is cordoned (maintenance). Otherwise 0.",
 		"kind")
+	held = describe("hold_in_force",
+		"1 while an administrator's hold on a control-plane node is in force, or without a node, that on the etcd resource. Otherwise 0.",
+		"node")
 	lastPass = describe("last_pass_timestamp_seconds",
 		"When the last pass began.")
 	faults = describe("last_pass_faults",
@@ -63,7 +66,7 @@ var (
 	replacements = describe("replacements_total",
 		"Control-plane machines that hosted a member and have been deleted.")
 
-	all = []*metrics.Desc{members, member, desired, alarm, differ, planned, action, refused, revision, lastPass, faults, phaseTime, lastPhase, lastReplacement, replacements}
+	all = []*metrics.Desc{members, member, desired, alarm, differ, planned, held, action, refused, revision, lastPass, faults, phaseTime, lastPhase, lastReplacement, replacements}
 )
 
 // Collector implements metrics.StableCollector.
@@ -109,6 +112,7 @@ func (c *Collector) CollectWithStability(out chan<- metrics.Metric) {
 	for kind, is := range plannedWork(p) {
 		gauge(planned, number(is), kind)
 	}
+	collectHolds(p, gauge)
 	if p.Snapshot.LatestRevision > 0 {
 		gauge(revision, float64(p.Snapshot.LatestRevision), "", "latest")
 	}
@@ -174,9 +178,25 @@ func plannedWork(p *pass.Pass) map[string]bool {
 	return map[string]bool{
 		"replacement": slices.ContainsFunc(s.Machines, func(m facts.Machine) bool { return m.Deleting }) ||
 			slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Learner || !m.Started }),
-		"rollout":         p.Rollout.Stable.Fails(),
+		"rollout":         p.Rollout.Stable.Fails() && !p.Rollout.Held(),
 		"defragmentation": p.Defrag.Hold != "",
 		"maintenance":     slices.ContainsFunc(s.Nodes, func(n facts.Node) bool { return n.ControlPlane && n.Cordoned }),
+	}
+}
+
+// collectHolds reports no 0 for an object that was not read: the alert about a forgotten hold would start counting again.
+func collectHolds(p *pass.Pass, gauge gauge) {
+	inForce := map[facts.NodeName]bool{}
+	if p.Objects.Etcd.Exists.Holds() {
+		inForce[""] = p.Snapshot.Hold.InForce
+	}
+	for _, n := range p.Snapshot.Nodes {
+		if n.ControlPlane {
+			inForce[n.Name] = n.Hold.InForce
+		}
+	}
+	for node, is := range inForce {
+		gauge(held, number(is), string(node))
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net"
 	"os"
 	"path"
@@ -14,6 +15,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/openshift/cluster-etcd-operator/internal/hold"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
@@ -120,7 +122,7 @@ func (w *writer) cluster() {
 		w.one(config, "clusteroperators", object{"apiVersion": configVersion, "kind": "ClusterOperator", "metadata": meta("etcd", "", nil),
 			"status": object{"versions": []object{{"name": "raw-internal", "version": version}, {"name": "operator", "version": version}}}})
 	}
-	w.one(operator, "etcds", object{"apiVersion": operatorVersion, "kind": "Etcd", "metadata": meta("cluster", "", nil),
+	w.one(operator, "etcds", object{"apiVersion": operatorVersion, "kind": "Etcd", "metadata": addHold(meta("cluster", "", nil), w.s.Hold),
 		"spec": w.etcdSpec(), "status": w.etcdStatus()})
 	bootstrap := []object{}
 	if w.s.BootstrapComplete.Holds() {
@@ -193,6 +195,17 @@ func configMap(name, namespace string, data object) object {
 	return object{"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta(name, namespace, nil), "data": data}
 }
 
+// addHold adds the annotation of a hold to the metadata of an object.
+func addHold(metadata object, h facts.Hold) object {
+	if h.Value != "" {
+		annotations := object{hold.Annotation: h.Value}
+		others, _ := metadata["annotations"].(object)
+		maps.Copy(annotations, others)
+		metadata["annotations"] = annotations
+	}
+	return metadata
+}
+
 func condition(kind string, f facts.Fact) object { return object{"type": kind, "status": title(f)} }
 
 func (w *writer) nodes() {
@@ -216,6 +229,7 @@ func (w *writer) nodes() {
 				m["annotations"] = object{"machine.openshift.io/machine": "openshift-machine-api/" + string(machine.Name)}
 			}
 		}
+		addHold(m, n.Hold)
 		spec := object{}
 		if n.Cordoned {
 			spec["unschedulable"] = true

@@ -1,0 +1,21 @@
+package explain
+
+import "github.com/openshift/cluster-etcd-operator/pkg/decide"
+
+// holds returns the administrator's hold annotations, in force or not (rule R20.4).
+func (b *builder) holds() (all []Hold) {
+	for _, h := range b.view.Holds() {
+		f := decide.AboutHold(h)
+		all = append(all, Hold{Finding: b.finding(f), Unblock: f.Unblock()})
+	}
+	return all
+}
+
+func (p *page) holds(e *Explanation) {
+	for _, h := range e.Holds {
+		p.say("HOLD     ", h.Finding.String())
+		if what := remedy(h.Unblock); what != "" {
+			p.say("         ", what)
+		}
+	}
+}

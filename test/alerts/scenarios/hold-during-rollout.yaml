@@ -1,0 +1,1 @@
+../../../lab/scenario/builtin/hold-during-rollout.yaml
