@@ -87,6 +87,16 @@ func (g *Gateway) Set(ctx context.Context, addresses []string) error {
 	return nil
 }
 
+// Follow is Set, but keeps the members that are ready as long as none of addresses is. A real API server also reaches
+// the member on its own host, which is all that it has after a restore on a host that is newer than the backup.
+func (g *Gateway) Follow(ctx context.Context, addresses []string) error {
+	ready := g.Ready()
+	if len(addresses) > 0 && !slices.ContainsFunc(addresses, func(a string) bool { return slices.Contains(ready, a) }) {
+		addresses = slices.Concat(addresses, ready)
+	}
+	return g.Set(ctx, addresses)
+}
+
 // Move has connections to the member at one address go to another one.
 func (g *Gateway) Move(from, to string) {
 	g.mu.Lock()

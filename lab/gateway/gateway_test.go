@@ -155,3 +155,19 @@ func TestGatewayWithoutReadyMembersRefuses(t *testing.T) {
 		t.Errorf("connected to %q although nobody is ready", address)
 	}
 }
+
+func TestGatewayKeepsAMemberUntilOneThatIsNamedIsReady(t *testing.T) {
+	restored, named := newFakeMember(t, "127.0.99.5"), newFakeMember(t, "127.0.99.6")
+	named.ready.Store(false)
+	g := New(&tls.Config{InsecureSkipVerify: true})
+	follow := func(m *fakeMember) bool {
+		return g.Follow(t.Context(), []string{m.address}) == nil && slices.Equal(g.Ready(), []string{m.address})
+	}
+	eventually(t, "the first member is ready", func() bool { return follow(restored) })
+	follow(named)
+	if got := g.Ready(); !slices.Equal(got, []string{restored.address}) {
+		t.Fatalf("connections go to %v", got)
+	}
+	named.ready.Store(true)
+	eventually(t, "only the named member is left", func() bool { return follow(named) })
+}

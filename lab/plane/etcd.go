@@ -147,7 +147,7 @@ func (p *Plane) followEndpoints(ctx context.Context) error {
 	if first := endpoints.Annotations[bootstrapAddress]; first != "" {
 		addresses = append(addresses, first)
 	}
-	return p.gateway.Set(ctx, addresses)
+	return p.gateway.Follow(ctx, addresses)
 }
 
 // installNew gives new hosts their etcd pod where no operator does.
