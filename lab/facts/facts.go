@@ -23,6 +23,8 @@ type Facts struct {
 	// there is no newer one.
 	ObjectsAt      time.Duration `json:"objectsAt" expr:"-"`
 	ObjectsProblem string        `json:"objectsProblem,omitempty" expr:"objectsProblem"`
+	// Connections counts how often the watches were started: once more whenever another API server answers.
+	Connections int `json:"connections,omitempty" expr:"-"`
 	// MembersProblem says that no member answered at all.
 	MembersProblem string `json:"membersProblem,omitempty" expr:"membersProblem"`
 

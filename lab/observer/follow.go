@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,6 +25,8 @@ type followed[T any] struct {
 	mu sync.Mutex
 	// byName is nil while no watch runs.
 	byName map[string]T
+	// started counts the watches.
+	started atomic.Int32
 }
 
 // read returns the objects, sorted by name. If no watch runs, it lists them and starts one that lasts as long as life.
@@ -44,6 +47,7 @@ func read[T any, L runtime.Object](ctx, life context.Context, f *followed[T], fr
 		// The function returns no error.
 		_ = meta.EachListItem(list, func(item runtime.Object) error { f.apply(watch.Added, item); return nil })
 		options.ResourceVersion = listed.GetResourceVersion()
+		f.started.Add(1)
 		go f.watch(func() (watch.Interface, error) { return from.Watch(life, options) })
 	}
 	var items []T

@@ -114,6 +114,7 @@ func (o *Observer) askObjects(life context.Context, f *facts.Facts) error {
 	for _, pod := range guards {
 		f.Guards = append(f.Guards, guardOf(pod))
 	}
+	f.Connections = int(w.nodes.started.Load())
 	f.Budget = budgetOf(budgets)
 	for _, config := range endpoints {
 		f.Endpoints = slices.Sorted(maps.Values(config.Data))

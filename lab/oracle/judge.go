@@ -145,12 +145,30 @@ func (j *judge) recorded() {
 		j.assume("that objects did nothing wrong while the API server filled its caches after the restore, from " + seconds(gaps[i].From) + " on")
 		gaps = slices.DeleteFunc(gaps, j.fillsCaches)
 	}
+	if i := slices.IndexFunc(gaps, j.newAPIServer); i >= 0 {
+		j.assume("that objects did nothing wrong while a new API server filled its caches, first from " + seconds(gaps[i].From) + " on")
+		gaps = slices.DeleteFunc(gaps, j.newAPIServer)
+	}
 	if len(gaps) > 0 {
 		worst := slices.MaxFunc(gaps, func(a, b history.Gap) int { return int(a.Length() - b.Length()) })
 		j.strained(text, fmt.Sprintf("the %s were not seen for %s from %s on, more than %s (%d such gaps)", worst.Of, seconds(worst.Length()), seconds(worst.From), longestGap, len(gaps)), worst.From)
 		return
 	}
 	j.claim(text, "", nil, fmt.Sprintf("%d samples in %s, none more than %s apart", len(j.Facts), seconds(j.End.At-j.Facts[0].At), longestGap))
+}
+
+// apiServerWarm is how long an API server that has taken the place of another may list nothing.
+const apiServerWarm = 15 * time.Second
+
+// newAPIServer: an API server fills the cache of a custom resource only when it is first asked for one.
+func (j *judge) newAPIServer(gap history.Gap) bool {
+	for i, f := range j.Facts[1:] {
+		before := j.Facts[i]
+		if before.Connections > 0 && f.Connections > before.Connections && gap.From >= before.ObjectsAt && gap.To <= before.ObjectsAt+apiServerWarm {
+			return gap.Of == "objects"
+		}
+	}
+	return false
 }
 
 // restartTime is how long the only member may be away when its pod is replaced.

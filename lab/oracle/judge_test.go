@@ -391,6 +391,16 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		"three seconds in which the API server did not answer": {nil, func(w *world) {
 			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
 		}, recorded, NotProven, "the objects were not seen"},
+		"three seconds in which a new API server did not answer": {nil, func(w *world) {
+			w.change(0, w.End.At, func(f *facts.Facts) { f.Connections = 1 })
+			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
+			w.change(14*second, w.End.At, func(f *facts.Facts) { f.Connections = 2 })
+		}, recorded, Holds, ""},
+		"three seconds without an answer before the API server was replaced": {nil, func(w *world) {
+			w.change(0, w.End.At, func(f *facts.Facts) { f.Connections = 1 })
+			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
+			w.change(16*second, w.End.At, func(f *facts.Facts) { f.Connections = 2 })
+		}, recorded, NotProven, "the objects were not seen"},
 		"nothing was seen after the scenario had switched off two of three hosts": {nil, func(w *world) {
 			w.change(11*second, 14*second, func(f *facts.Facts) { f.MembersProblem, f.ObjectsProblem = "no", "no" })
 			for _, host := range []string{"ma", "mb"} {
