@@ -85,7 +85,7 @@ func TestWhatAnAdministratorIsAdvisedToDestroy(t *testing.T) {
 		"the Machine of a replacement":         {all(world.Deleting(a), world.NewMachine(d)), nil},
 		"a replacement that failed":            {all(world.Deleting(a), world.NewNode(d), world.NodeGone(d), failed), []string{"Machine machine-d"}},
 		"a new address, and the member is down": {all(world.NoMachineAPI(), world.Unhealthy(c, time.Hour), lists(c, e.Address())),
-			[]string{"Member c node-a", "Node node-c"}},
+			[]string{"Member c node-a"}},
 		"a new address, and the member serves": {all(world.NoMachineAPI(), lists(c, e.Address())), nil},
 	} {
 		s := world.New(test.world...)

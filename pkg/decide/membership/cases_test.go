@@ -413,9 +413,9 @@ var scalingCases = []testCase{
 		warned:  evenVoters,
 	},
 	{
-		name:    "A10 a member whose address changed is neither updated in place nor added beside itself",
+		name:    "A10 a member whose address changed is not added beside itself, and waits for its certificates",
 		world:   edits(moved(b), world.Unhealthy(b, time.Hour), podNotReady(b)),
-		want:    waits(b, reason.MachineNotDeleting),
+		want:    waits(b, reason.MemberAddressChanged).of("node-b"),
 		refused: lines(refuses(add, b, reason.MemberAddressChanged).of("node-b")),
 	},
 	{

@@ -1166,7 +1166,7 @@ var Entries = []Entry{
 		Unblock: Nothing},
 	{Reason: HoldInvalid, Rule: R20_1, Group: "Holds",
 		Message: "the etcd.openshift.io/hold annotation on {subject} is invalid, and counts as a hold without an end: {other}",
-		Unblock: "replace it with `oc etcd hold`, or remove it with `oc etcd resume`; add the node's name if it is on a node", DegradedAfter: AtOnce},
+		Unblock: "replace it with `oc etcd hold`, or end the hold with `oc etcd resume`; add the node's name if it is on a node", DegradedAfter: AtOnce},
 	{Reason: InstallHeld, Rule: R20_2, Group: "Holds",
 		Message: "the install on node {subject} is waiting for {other}",
 		Unblock: waitOrResume},

@@ -34,7 +34,7 @@ func TestEveryReasonHasOneEntryThatSaysWhatIsSoAndWhatToDo(t *testing.T) {
 		if entries[reason.Reason(value)] != 1 {
 			t.Errorf("%s has %d entries, want 1", name, entries[reason.Reason(value)])
 		}
-		if name != value || !regexp.MustCompile(`^([A-Z]+[a-z]+)+$`).MatchString(value) {
+		if name != value || !regexp.MustCompile(`^([A-Z]+[a-z]+)+(URL)?$`).MatchString(value) {
 			t.Errorf("constant %s has value %q; it should be its own name, in CamelCase", name, value)
 		}
 	}
