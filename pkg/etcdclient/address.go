@@ -2,15 +2,29 @@ package etcdclient
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
+// Updater is a Conn that can replace the peer URLs of a member. Conn itself is released, so it gains no method.
+type Updater interface {
+	Update(ctx context.Context, id facts.MemberID, peerURL string) error
+}
+
+func update(ctx context.Context, conn Conn, id facts.MemberID, peerURL string) error {
+	updater, ok := conn.(Updater)
+	if !ok {
+		return fmt.Errorf("%T: %w", conn, errors.ErrUnsupported)
+	}
+	return updater.Update(ctx, id, peerURL)
+}
+
 // UpdatePeerURL gives a member another peer URL (rule R5.5). It may be asked of that member itself, which stays in the
 // cluster. Errors, besides those of all changes: ErrAlreadyExists, ErrMemberNotFound.
 func (c *Client) UpdatePeerURL(ctx context.Context, change Change, member facts.MemberID, url string) error {
-	err := c.change(ctx, change, 0, func(ctx context.Context, conn Conn) error { return conn.Update(ctx, member, url) })
+	err := c.change(ctx, change, 0, func(ctx context.Context, conn Conn) error { return update(ctx, conn, member, url) })
 	if err != nil {
 		return fmt.Errorf("update the peer URL of member %s to %s: %w", member, url, err)
 	}
@@ -22,7 +36,7 @@ func (c *Client) UpdatePeerURL(ctx context.Context, change Change, member facts.
 func (c *Client) UpdatePeerURLAt(ctx context.Context, endpoint string, member facts.MemberID, url string) error {
 	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
 	defer cancel()
-	err := c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error { return conn.Update(ctx, member, url) })
+	err := c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error { return update(ctx, conn, member, url) })
 	if err != nil {
 		return fmt.Errorf("update the peer URL of member %s to %s: %w", member, url, explainWrite(err))
 	}

@@ -47,8 +47,6 @@ type Conn interface {
 	AddLearner(ctx context.Context, peerURLs []string) (facts.MemberID, error)
 	Promote(ctx context.Context, id facts.MemberID) error
 	Remove(ctx context.Context, id facts.MemberID) error
-	// Update replaces the peer URLs of a member.
-	Update(ctx context.Context, id facts.MemberID, peerURL string) error
 	// MoveLeader asks the member at the other end to hand over leadership.
 	MoveLeader(ctx context.Context, to facts.MemberID) error
 	// Attend is one call that stays open, for voters. It calls begun once, with who answered, when the member has agreed

@@ -339,6 +339,10 @@ func (s *suite) record(clientURLs []string, credentials func() (*tls.Config, err
 	return &recording{Conn: conn, suite: s, url: strings.Join(clientURLs, ",")}, nil
 }
 
+func (r *recording) Update(ctx context.Context, id facts.MemberID, peerURL string) error {
+	return r.Conn.(etcdclient.Updater).Update(ctx, id, peerURL)
+}
+
 func (r *recording) note(change string) {
 	r.suite.mu.Lock()
 	r.suite.asked++

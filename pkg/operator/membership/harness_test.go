@@ -127,6 +127,10 @@ func (c conn) Remove(ctx context.Context, id facts.MemberID) error {
 	return c.Conn.Remove(ctx, id)
 }
 
+func (c conn) Update(ctx context.Context, id facts.MemberID, url string) error {
+	return c.Conn.(etcdclient.Updater).Update(ctx, id, url)
+}
+
 func (c conn) MoveLeader(ctx context.Context, to facts.MemberID) error {
 	c.record("move leader to %d", c.h.number(to))
 	return c.Conn.MoveLeader(ctx, to)
