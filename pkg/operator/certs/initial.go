@@ -36,6 +36,7 @@ func Initial(ctx context.Context, host *facts.Node, before []*corev1.Secret, clo
 		{Type: corev1.NodeReady, Status: corev1.ConditionTrue, LastHeartbeatTime: metav1.NewTime(clock.Now())},
 	}}}})}}
 	p.Snapshot.NodeList, p.Snapshot.Nodes = facts.True, []facts.Node{*host}
+	p.Objects.Etcd.Exists = facts.False
 	// Signers are made only where no installer brings them.
 	p.Snapshot.BootstrapComplete = facts.True
 	// What it would log is that it writes to the cluster.
