@@ -43,6 +43,22 @@ func movedNode(v *facts.View, m *facts.HostedMember) *facts.Node {
 	return node
 }
 
+// RestartWaits reports whether a node must not get its new certificates yet, because they restart a voter that still
+// serves at its old address (rule R5.5). Such voters restart one at a time, and only while all voters are healthy.
+func RestartWaits(v *facts.View, node facts.NodeName) bool {
+	ahead := v.HealthyVoters < v.Voters
+	for _, m := range v.SortedMembers {
+		if m.Learner || !m.IsHealthy() || movedNode(v, m) == nil {
+			continue
+		}
+		if m.Name == string(node) {
+			return ahead
+		}
+		ahead = true
+	}
+	return false
+}
+
 // newAddress returns the address that a member's peer URL must get; it is invalid if there is none. A name proves
 // nothing, because another host may have taken it. The member itself must answer on that Node, or else be down while
 // the Node's host reports that it has the member's data.

@@ -148,3 +148,25 @@ func TestEveryChangeOfAddressesEndsWithTheRightPeerURLs(t *testing.T) {
 		}
 	}
 }
+
+func TestVotersThatServeAtAnOldAddressRestartOneAtATime(t *testing.T) {
+	other, down := netip.MustParseAddr("192.0.2.98"), world.Unhealthy(c, time.Hour)
+	for name, test := range map[string]struct {
+		world []world.Edit
+		waits []world.Host
+	}{
+		"none has moved":              {edits(down), nil},
+		"one has moved":               {edits(nodeAt(b, elsewhere)), nil},
+		"two have moved":              {edits(nodeAt(b, elsewhere), nodeAt(c, other)), []world.Host{c}},
+		"quorum needs it":             {edits(nodeAt(b, elsewhere), down), []world.Host{b}},
+		"the one that is down goes":   {edits(nodeAt(b, elsewhere), nodeAt(c, other), down), []world.Host{b}},
+		"the first has just returned": {edits(nodeAt(b, elsewhere), answersAt(b, elsewhere), nodeAt(c, other)), []world.Host{c}},
+	} {
+		s := world.New(test.world...)
+		for _, h := range []world.Host{a, b, c} {
+			if got := membership.RestartWaits(facts.NewView(&s), h.Node()); got != slices.Contains(test.waits, h) {
+				t.Errorf("%s: %s waits: %t", name, h.Node(), got)
+			}
+		}
+	}
+}

@@ -15,6 +15,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -61,6 +62,9 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 		}
 		if c.isOfFormerOperator(node.Etcd.Revision) {
 			// Its pod has the files that it needs. Until it is replaced, a restore takes the former operator's scripts.
+			continue
+		}
+		if membership.RestartWaits(view, node.Name) {
 			continue
 		}
 		wanted, err := c.hostPod(p, string(node.Name))
