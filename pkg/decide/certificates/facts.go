@@ -76,6 +76,8 @@ type Leaf struct {
 	Until  time.Time
 	// Asked: somebody asks for another one.
 	Asked bool
+	// LacksAddress: the node has gained an address, at which etcd may start the next time.
+	LacksAddress bool
 }
 
 // Member is an etcd on a node.

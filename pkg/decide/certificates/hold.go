@@ -36,7 +36,7 @@ func (p *draft) rotationIsHeld() bool {
 // renewalIsHeld reports whether a good certificate stays because the cluster or its node is held (rule R20.2).
 func (p *draft) renewalIsHeld(leaf *Leaf) bool {
 	i := slices.IndexFunc(p.Holds, func(h facts.Hold) bool { return h.On == "" || h.On == leaf.Node })
-	if i < 0 || leaf.Until.Sub(p.Now) < holdLimit {
+	if i < 0 || leaf.LacksAddress || leaf.Until.Sub(p.Now) < holdLimit {
 		return false
 	}
 	p.wait(reason.RotationHeld, p.Secret, p.Holds[i].Label())

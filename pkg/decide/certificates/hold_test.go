@@ -51,6 +51,7 @@ func TestWhatAHoldDelays(t *testing.T) {
 		"a renewal on the held node":       {"b", leavesOn("b", has(380*day)), reason.RotationHeld},
 		"a renewal on another node":        {"a", leavesOn("b", has(390*day)), ""},
 		"a certificate that expires":       {"b", leavesOn("b", has(380*day-time.Second)), ""},
+		"a node has gained an address":     {"b", leavesOn("b", func(l *Leaf) { l.Asked, l.LacksAddress = true, true }), ""},
 		"a missing certificate":            {"", leavesOn("b", func(l *Leaf) { l.Good, l.Issuer = false, "" }), ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -140,7 +140,8 @@ func (r *reconciler) factsOfLeaf(leaf *leaf, known map[certificates.CA]*x509.Cer
 	f.Good, f.Issuer, f.Until = true, issuerOf(certificate, known), certificate.NotAfter
 	// People ask for a new certificate by changing this annotation.
 	asked := secret.Annotations[certrotation.CertificateNotAfterAnnotation]
-	f.Asked = asked != "" && asked != f.Until.Format(time.RFC3339) || leaf.hosts != nil && !slices.Equal(leaf.hosts, hostsIn(certificate))
+	f.LacksAddress = leaf.hosts != nil && !slices.Equal(leaf.hosts, hostsIn(certificate))
+	f.Asked = asked != "" && asked != f.Until.Format(time.RFC3339) || f.LacksAddress
 	return f
 }
 
