@@ -99,6 +99,7 @@ func TestGrowthFromOneToThree(t *testing.T) {
 		"but not beside one that is down":     {[]world.Edit{world.Learner(b), world.Waiting(c), world.Unhealthy(b, 0)}, reason.LearnerNotHealthy, b},
 		"and no fourth joins beside them":     {[]world.Edit{both, lags, world.Waiting(d)}, reason.WaitingForThirdMember, b},
 		"the third has no pod":                {[]world.Edit{world.Learner(b), world.NewNode(c)}, reason.WaitingForThirdMember, b},
+		"the third migrates":                  {[]world.Edit{both, migrating(c)}, reason.WaitingForThirdMember, b},
 		"the third is dead":                   {[]world.Edit{both, world.HostDead(c, 0)}, reason.WaitingForThirdMember, b},
 		"the third has no guard":              {[]world.Edit{both, world.GuardGone(c)}, reason.WaitingForThirdMember, b},
 		"the first has no guard":              {[]world.Edit{both, world.GuardGone(a)}, reason.WaitingForGuard, b},

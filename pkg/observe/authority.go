@@ -27,9 +27,14 @@ func (o *Objects) ControlPlaneMachines() []machinev1beta1.Machine {
 	return all
 }
 
-// InClusterAPI reports whether a Machine has an object in Cluster API, authoritative or not. Such a Machine needs the
-// pre-terminate hook too, and needs it before it migrates (rule R4.9).
+// InClusterAPI reports whether a Machine has an object in Cluster API, authoritative or not.
 func (o *Objects) InClusterAPI(name string) bool { return named(o.clusterAPIMachines(), name) != nil }
+
+// HasBothHooks reports whether the operator manages a Machine's pre-terminate hook too (rule R4.9). A Machine needs that
+// before it migrates. If its twin is deleted, the hook must still be removed in the end.
+func (o *Objects) HasBothHooks(m *machinev1beta1.Machine) bool {
+	return o.InClusterAPI(m.Name) || hookAmong(m.Spec.LifecycleHooks.PreTerminate) == facts.HookPresent
+}
 
 // authoritative chooses between a Machine of the Machine API and its twin in Cluster API, which may be nil.
 func authoritative(m machinev1beta1.Machine, twin *machinev1beta1.Machine) machinev1beta1.Machine {

@@ -22,7 +22,8 @@ func (p *draft) thirdCanFollow(m *facts.HostedMember) reason.Finding {
 		return about(m, reason.SingleNodeKeepsOneVoter)
 	}
 	if !slices.ContainsFunc(p.SortedMembers, func(third *facts.HostedMember) bool {
-		return third != m && third.Learner && p.judgePromotion(third).Reason == ""
+		migrates := third.Machine != nil && third.Machine.Migrating
+		return third != m && third.Learner && !migrates && p.judgePromotion(third).Reason == ""
 	}) {
 		return about(m, reason.WaitingForThirdMember)
 	}

@@ -62,7 +62,7 @@ func noteInfrastructure(all map[string]hostObject, key string, value []byte, cre
 }
 
 // addInfrastructure adds those of control-plane Machines. Cluster API cannot manage a Machine without its own.
-func (c *controlPlane) addInfrastructure(all map[string]hostObject) {
+func (c *controlPlane) addInfrastructure(all map[string]hostObject, self string) {
 	nodes := map[string]string{}
 	for _, o := range c.objects {
 		if o.kind == kindClusterAPIMachine {
@@ -72,6 +72,10 @@ func (c *controlPlane) addInfrastructure(all map[string]hostObject) {
 	for key, o := range all {
 		if node, found := nodes[o.infrastructure]; found {
 			o.node = node
+			// As for its Machine: the provider must not destroy the host of the only member.
+			if kept, err := withoutMetadata(o.value, deletionFields); err == nil && node == self {
+				o.value = kept
+			}
 			c.objects[key] = o
 		}
 	}

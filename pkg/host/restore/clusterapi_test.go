@@ -17,9 +17,9 @@ func withClusterAPI(c controlPlane, name string, created int64) controlPlane {
 			c.objects[key] = o
 		}
 		noteInfrastructure(infrastructure, "/kubernetes.io/infrastructure.cluster.x-k8s.io/awsmachines/openshift-cluster-api/"+name,
-			[]byte("{}"), created)
+			[]byte(`{"metadata":{"deletionTimestamp":"2030-01-01T00:00:00Z"}}`), created)
 	}
-	c.addInfrastructure(infrastructure)
+	c.addInfrastructure(infrastructure, "a")
 	return c
 }
 
@@ -45,6 +45,16 @@ func TestARestoreKeepsTheClusterAPIObjectsOfPresentHosts(t *testing.T) {
 		}
 		if slices.Sort(got); err != nil || strings.Join(got, ", ") != test.want {
 			t.Errorf("%s: %q, %v; want %s", name, got, err, test.want)
+		}
+	}
+}
+
+func TestOnlyTheRestoringHostIsNoLongerDestroyed(t *testing.T) {
+	for name, want := range map[string]bool{"a": false, "b": true} {
+		key := "/kubernetes.io/infrastructure.cluster.x-k8s.io/awsmachines/openshift-cluster-api/" + name
+		value := string(withClusterAPI(plane(10, "a b"), name, 3).objects[key].value)
+		if value == "" || strings.Contains(value, "deletionTimestamp") != want {
+			t.Errorf("host %s: %q", name, value)
 		}
 	}
 }

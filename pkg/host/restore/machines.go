@@ -90,7 +90,7 @@ func hostChanges(restored, present controlPlane, self string) (map[string]hostOb
 	}
 	switch {
 	case present.uid != restored.uid || present.revision < restored.revision:
-		return nil, errors.New("the data on this host is not a later state of the backup")
+		return nil, errors.New("this host's data is older than the backup, or from another cluster")
 	case !exists[self]:
 		// The loss of objects may be what the restore is to repair.
 		return nil, errors.New("the data on this host lacks its own Node")
@@ -153,7 +153,7 @@ func readControlPlane(ctx context.Context, path, self string) (controlPlane, err
 		return nil
 	})
 	c.uid = identity.SystemUID
-	c.addInfrastructure(infrastructure)
+	c.addInfrastructure(infrastructure, self)
 	return c, err
 }
 
@@ -182,6 +182,8 @@ func parseHostObject(key string, value []byte, self string) (hostObject, bool) {
 	return hostObject{kind: "Machine", name: found[2], node: machine.Status.NodeRef.Name, value: value}, err == nil
 }
 
+var deletionFields = []string{"deletionTimestamp", "deletionGracePeriodSeconds"}
+
 // keptMachine returns a Machine of either API as it is written to the restored data.
 func keptMachine(value []byte, ofThisHost bool) ([]byte, error) {
 	// The garbage collector would delete a Machine whose ControlPlaneMachineSet is not in the backup. One that is there
@@ -189,7 +191,7 @@ func keptMachine(value []byte, ofThisHost bool) ([]byte, error) {
 	fields := []string{"ownerReferences"}
 	if ofThisHost {
 		// This host will have the only member, and the Machine's deletion hook may be gone already.
-		fields = append(fields, "deletionTimestamp", "deletionGracePeriodSeconds")
+		fields = append(fields, deletionFields...)
 	}
 	return withoutMetadata(value, fields)
 }

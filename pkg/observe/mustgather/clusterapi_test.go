@@ -58,6 +58,8 @@ func describe(s *facts.Snapshot) string {
 func TestTheAuthoritativeObjectCounts(t *testing.T) {
 	const none = "kind: MachineList\nitems: []\n"
 	for name, test := range map[string]struct{ old, twin, want string }{
+		"the twin is gone, and the second hook is left": {
+			ofMachineAPI("MachineAPI", deleted, "lifecycleHooks: {preTerminate: "+entry+"}"), none, "old hooked deleting"},
 		"no Cluster API": {ofMachineAPI("", "", oneEntry), "", "old hooked"},
 		"no twin":        {ofMachineAPI("MachineAPI", "", oneEntry), none, "old hooked"},
 		"a request that is not granted": {ofMachineAPI("MachineAPI", "", oneEntry+", authoritativeAPI: ClusterAPI"), none,

@@ -96,7 +96,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, decided hook.Ve
 		if decided.Action != hook.RemoveHook && c.mustWait(machine) {
 			return nil
 		}
-		if err := c.write(ctx, machine, decided.Action, now.Objects.InClusterAPI(machine.Name)); err != nil {
+		if err := c.write(ctx, machine, decided.Action, now.Objects.HasBothHooks(machine)); err != nil {
 			return err
 		}
 		r.Again = true
