@@ -13,7 +13,7 @@ func readdressCommand() *cobra.Command {
 	c := wake.Config{Resources: resources, Manifests: manifests, Member: "127.0.0.1:2380", End: wake.EndEtcd, Out: os.Stdout}
 	command := &cobra.Command{
 		Use:     "readdress NAME=ADDRESS...",
-		Short:   "Tell this host's member the new IP addresses of the members, after their change has cost quorum",
+		Short:   "Update the members' IP addresses on this host, after an address change has broken quorum",
 		Example: "  etcd-member readdress --yes master-0=192.0.2.20 master-1=192.0.2.21 master-2=192.0.2.22",
 		Args:    cobra.MinimumNArgs(1),
 		RunE: func(command *cobra.Command, addresses []string) error {

@@ -14,7 +14,7 @@ import (
 func wakeCommand() *cobra.Command {
 	c := wake.Config{Resources: resources, Manifests: manifests, Member: "127.0.0.1:2380", End: wake.EndEtcd, Out: os.Stdout}
 	command := &cobra.Command{
-		Use:   "wake [file of the first host, or - for standard input]",
+		Use:   "wake [the first host's file, or - for standard input]",
 		Short: "Renew this host's etcd certificates after they expired while the cluster was switched off",
 		Args:  cobra.MaximumNArgs(1),
 		RunE: func(command *cobra.Command, file []string) (err error) {
@@ -26,7 +26,7 @@ func wakeCommand() *cobra.Command {
 				c.File, err = os.ReadFile(file[0])
 			}
 			if err != nil {
-				return fmt.Errorf("read the file of the first host: %w", err)
+				return fmt.Errorf("read the first host's file: %w", err)
 			}
 			c.Now = time.Now()
 			return wake.Run(command.Context(), c)

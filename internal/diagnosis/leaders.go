@@ -56,6 +56,6 @@ func noLeader(c *cluster) []Finding {
 	if len(f.Members) == 0 {
 		return nil
 	}
-	f.Message = and(f.Members) + " had no leader for a part of the time in which the members were asked"
+	f.Message = and(f.Members) + " briefly had no leader while the data was collected"
 	return []Finding{f}
 }

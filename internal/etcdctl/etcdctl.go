@@ -200,7 +200,7 @@ func answer(output []byte) (*json.Decoder, error) {
 	case text != nil:
 		return json.NewDecoder(bytes.NewReader(text)), nil
 	case said != "":
-		return nil, fmt.Errorf("it has no answer of etcdctl -w json, but %.200q", said)
+		return nil, fmt.Errorf("expected the output of etcdctl -w json, got %.200q", said)
 	}
 	return nil, ErrEmpty
 }

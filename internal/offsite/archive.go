@@ -213,7 +213,7 @@ func (w *syncingWriter) Write(p []byte) (int, error) {
 
 // damaged explains an error of decryption or decompression. age's own text can quote the object, so it is escaped.
 func damaged(err error) error {
-	return fmt.Errorf("it is cut short, altered or no off-site copy (%.200q): use another one", err.Error())
+	return fmt.Errorf("it is truncated, altered or not an off-site copy (%.200q): use another one", err.Error())
 }
 
 // damageReader tells errors of the copy from those of the disk that it is written to.

@@ -18,7 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-var errAltered = errors.New("the store returns other bytes than were uploaded")
+var errAltered = errors.New("the object that was read back differs from the upload")
 
 // The error codes of S3, Ceph and MinIO that have a remedy of their own.
 var (

@@ -121,7 +121,7 @@ func (now *reading) find(name string) (machine, why string) {
 	case len(found) == 1:
 		return found[0], ""
 	case len(found) > 1:
-		return "", fmt.Sprintf("%s fits the Machines %s; name one of them", name, strings.Join(found, " and "))
+		return "", fmt.Sprintf("%s matches the Machines %s; name one of them", name, strings.Join(found, " and "))
 	case replaced:
 		return "", ""
 	case slices.ContainsFunc(now.Objects.OtherNodes.Items, func(n corev1.Node) bool { return n.Name == name }):

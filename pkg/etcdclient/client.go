@@ -101,7 +101,7 @@ func oneEach(endpoints []string) [][]string { return slices.Collect(slices.Chunk
 func listThrough(ctx context.Context, conn Conn) (MemberList, error) {
 	list, err := conn.List(ctx)
 	if err == nil && list.Find(list.AnsweredBy) == nil {
-		err = fmt.Errorf("%w: the member list lacks member %s, which gave it", ErrNoAnswer, list.AnsweredBy)
+		err = fmt.Errorf("%w: member %s returned a member list that does not include itself", ErrNoAnswer, list.AnsweredBy)
 	}
 	return list, err
 }

@@ -96,7 +96,7 @@ func (c *Client) Defragment(ctx context.Context, change Change) error {
 // connection.
 func (c *Client) change(ctx context.Context, change Change, subject facts.MemberID, write func(context.Context, Conn) error) error {
 	if change.Through == subject {
-		return fmt.Errorf("%w: member %s is both", ErrMisdirected, subject)
+		return fmt.Errorf("%w: member %s is the target, and was asked to make the change", ErrMisdirected, subject)
 	}
 	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
 	defer cancel()

@@ -118,7 +118,7 @@ func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, 
 	if p.Restarts > 0 {
 		p.Changes = append(p.Changes,
 			"each control-plane node keeps hourly backups in /var/lib/etcd-auto-backup, on a tenth of its disk at most",
-			"a certificate that is missing or due for renewal is issued")
+			"missing or expiring certificates are reissued")
 		if facts.NewView(&s).Single() {
 			p.Changes = append(p.Changes, "the API is unavailable while the only member restarts")
 			p.Notes = append(p.Notes, "image-based installs and upgrades (recert) do not work with this operator's etcd pod")
@@ -129,7 +129,7 @@ func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, 
 // unsupported finds the kinds of cluster that this operator cannot run.
 func (p *Preflight) unsupported(s *facts.Snapshot) {
 	if s.Topology == facts.DualReplica {
-		p.Against = append(p.Against, "of two nodes with fencing (topology DualReplica), Pacemaker runs etcd: this operator does not support that")
+		p.Against = append(p.Against, "two nodes with fencing (topology DualReplica) are not supported, because Pacemaker runs etcd there")
 	}
 }
 

@@ -197,7 +197,7 @@ func (p *page) headline(e *Explanation) {
 		if e.Quorum.Held.Fails() {
 			p.say("QUORUM   ", e.Quorum.Finding.String())
 		}
-		p.say("UNKNOWN  ", "what this operator would do is left out: its rules need one member list, its alarms, and a healthy quorum")
+		p.say("UNKNOWN  ", "what this operator would do is not shown: that requires a consistent member list, known alarms and quorum")
 		return
 	}
 	label := "NEXT     "

@@ -1,8 +1,6 @@
 package guard
 
 import (
-	"cmp"
-
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
@@ -128,8 +126,8 @@ func (p *draft) withoutGuards() Decision {
 		why.Reason = reason.WaitingForUpgrade
 	case p.Learners > 0 && !p.Desired.Known():
 		why = reason.Finding{Reason: reason.DesiredReplicasUnknown, Subject: "the PodDisruptionBudget"}
-	case p.Learners > 0:
-		why = cmp.Or(p.doubt(), why)
+	case p.Learners > 0 && p.doubt().Reason != "":
+		why = p.doubt()
 	}
 	certain := why.Reason == reason.SingleReplicaNeedsNoGuard
 	d := Decision{Budget: KeepBudget, MinAvailable: p.Budget.MinAvailable, Finding: why}

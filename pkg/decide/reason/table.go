@@ -493,8 +493,8 @@ var Entries = []Entry{
 			"control plane, raise the desired number of replicas (docs/replace-machine.md#scale)", DegradedAfter: 60 * time.Minute},
 	{Reason: EvenNumberOfVoters, Rule: R1_5, Group: "Facts",
 		Message: "etcd has an even number of voters: {have} tolerate no more failures than {need}",
-		Unblock: "unless a replacement is under way, add or remove one control-plane node; to change the desired number, set " +
-			"{other} (docs/replace-machine.md#scale)"},
+		Unblock: "unless a replacement is under way, add one control-plane node; for fewer members, stop no host yet, " +
+			"but set {other} and follow docs/replace-machine.md#scale"},
 	{Reason: MembershipAsExpected, Rule: R5, Group: "Membership: what is done",
 		Message: "{have} of {need} voters are healthy, and no member is waiting to join or leave",
 		Unblock: Nothing},

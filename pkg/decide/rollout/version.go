@@ -78,7 +78,7 @@ func (r Running) Refuse(next string) error {
 	case err != nil:
 		return fmt.Errorf("compare versions of etcd: %w", err)
 	case first != "":
-		return fmt.Errorf("etcd %s cannot follow %s, which a member runs: etcd upgrades one minor version at a time, and never downgrades. "+
+		return fmt.Errorf("cannot change to etcd %s while a member runs %s: etcd upgrades one minor version at a time, and never downgrades. "+
 			"First install a release with the latest patch version of etcd %s", next, r.Oldest, first)
 	}
 	// Only a patch release can be taken back.

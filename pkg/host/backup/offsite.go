@@ -150,11 +150,11 @@ func (o Offsite) metrics() (text string) {
 	const gauge = "# HELP %[1]s %[2]s.\n# TYPE %[1]s gauge\n%[1]s%[3]s %[4]d\n"
 	if !o.Newest.Time.IsZero() {
 		text += fmt.Sprintf(gauge, "openshift_etcd_last_offsite_backup_timestamp_seconds",
-			"When the backup was made that is the last off-site copy known to this host", "", o.Newest.Time.Unix())
+			"Time of the newest backup of which this host knows an off-site copy", "", o.Newest.Time.Unix())
 	}
 	if o.Failed() {
 		text += fmt.Sprintf(gauge, "openshift_etcd_offsite_backup_failed",
-			"That this host's last upload of an off-site copy has failed, and why", fmt.Sprintf("{reason=%q}", o.Reason), 1)
+			"1 if this host's last off-site upload failed; the label has the reason", fmt.Sprintf("{reason=%q}", o.Reason), 1)
 	}
 	return text
 }

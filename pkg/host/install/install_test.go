@@ -224,7 +224,7 @@ func TestWhatAHostMustNotGetChangesNothing(t *testing.T) {
 		"a certificate of another node":                    {func(h *host) { h.certify(h.authority, other) }, "192.0.2.2"},
 		"no certificate for its peers":                     {func(h *host) { h.remove("host/secrets/etcd-peer") }, "etcd-peer"},
 		"a bundle without a certificate":                   {func(h *host) { h.trust() }, "no certificate in the bundle"},
-		"a manifest that is cut off":                       {func(h *host) { h.mount("revision/etcd-pod/pod.yaml", pod[:60]) }, "must be etcd's pod"},
+		"a manifest that is cut off":                       {func(h *host) { h.mount("revision/etcd-pod/pod.yaml", pod[:60]) }, "expected the manifest of the etcd pod"},
 		"a manifest that the kubelet cannot parse: its revision is a number": {func(h *host) {
 			h.mount("revision/etcd-pod/pod.yaml", strings.Replace(pod, `"REVISION"`, "REVISION", 1))
 		}, "cannot unmarshal number"},

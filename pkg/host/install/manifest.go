@@ -33,7 +33,7 @@ func RevisionOf(manifest []byte) (int, error) {
 	}
 	revision, err := strconv.Atoi(pod.Metadata.Labels["revision"])
 	if pod.Kind != "Pod" || pod.Metadata.Namespace != "openshift-etcd" || pod.Metadata.Name != "etcd" || len(pod.Spec.Containers) == 0 || err != nil {
-		return 0, fmt.Errorf("the manifest is that of %s %s/%s with %d containers and revision %q, and must be etcd's pod",
+		return 0, fmt.Errorf("expected the manifest of the etcd pod, got %s %s/%s with %d containers and revision %q",
 			pod.Kind, pod.Metadata.Namespace, pod.Metadata.Name, len(pod.Spec.Containers), pod.Metadata.Labels["revision"])
 	}
 	return revision, nil

@@ -75,7 +75,7 @@ func (c Config) inspect(ctx context.Context, client *etcdclient.Client, s Situat
 	if spare {
 		var err error
 		if acknowledged, err = client.Acknowledged(ctx, *s.List, s.Data.Member); err != nil {
-			c.logger().Warn("Cannot ask the leader how far the WAL must reach", "error", err)
+			c.logger().Warn("Cannot get this member's last acknowledged index from the leader", "error", err)
 		}
 	}
 	path := DatabaseIn(c.DataDirectory)

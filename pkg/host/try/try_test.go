@@ -81,7 +81,7 @@ func TestAnEtcdThatMustNotFollowIsNotStarted(t *testing.T) {
 		t.Fatal(err)
 	}
 	for runs, want := range map[string]string{
-		"3.5.21": "etcd 3.6.4 cannot follow 3.5.21, which a member runs: etcd upgrades one minor version at a time, and never downgrades. First install a release with the latest patch version of etcd 3.5.26",
+		"3.5.21": "cannot change to etcd 3.6.4 while a member runs 3.5.21: etcd upgrades one minor version at a time, and never downgrades. First install a release with the latest patch version of etcd 3.5.26",
 		"3.5.26": "started", "3.6.4": "started", "": "started",
 	} {
 		err := Run(t.Context(), Config{Command: []string{etcd, "--flag"}, Runs: rollout.Running{Oldest: runs}, Patience: time.Minute, Log: io.Discard})

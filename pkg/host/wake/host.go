@@ -58,7 +58,7 @@ func (c Config) inspect(ctx context.Context) (*host, error) {
 	if err != nil {
 		return nil, fmt.Errorf("list certificates: %w", err)
 	}
-	source, given := "the file of the first host", c.File
+	source, given := "the first host's file", c.File
 	apiServer, err := c.folderOf(apiServerPod)
 	switch {
 	case err == nil:
@@ -104,7 +104,7 @@ func readPair(folder string) ([]byte, error) {
 	certificate, err := os.ReadFile(filepath.Join(folder, "tls.crt"))
 	key, unread := os.ReadFile(filepath.Join(folder, "tls.key"))
 	if err := errors.Join(err, unread); err != nil {
-		return nil, fmt.Errorf("read the key of API servers: %w", err)
+		return nil, fmt.Errorf("read the API servers' etcd client key: %w", err)
 	}
 	return append(certificate, key...), nil
 }
@@ -113,7 +113,7 @@ func readPair(folder string) ([]byte, error) {
 // key must not become etcd's root here.
 func (h *host) makeSigner(source string, given []byte) (err error) {
 	if h.client, err = tls.X509KeyPair(given, given); err != nil {
-		return fmt.Errorf("read the key of API servers in %s: %w", source, err)
+		return fmt.Errorf("read the API servers' etcd client key in %s: %w", source, err)
 	}
 	trusted, err := read(h.bundles[0])
 	if err != nil {
@@ -134,7 +134,7 @@ func (h *host) makeSigner(source string, given []byte) (err error) {
 	}
 	key, err := x509.MarshalPKCS8PrivateKey(h.client.PrivateKey)
 	if err != nil {
-		return fmt.Errorf("encode the key of API servers: %w", err)
+		return fmt.Errorf("encode the API servers' etcd client key: %w", err)
 	}
 	h.forOthers = append(encode(certificateBlock, chain[proof].Raw), encode("PRIVATE KEY", key)...)
 	h.signer, err = Signer(h.client, h.Now)

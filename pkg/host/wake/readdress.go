@@ -97,7 +97,7 @@ func Readdress(ctx context.Context, c Config, move Move) error {
 	if err := c.End(); err != nil {
 		return fmt.Errorf("restart etcd: %w", err)
 	}
-	fmt.Fprintln(c.Out, "Done. etcd serves once more than half of the hosts are done.")
+	fmt.Fprintln(c.Out, "Done. etcd will serve after you have run this on a majority of the hosts.")
 	return nil
 }
 

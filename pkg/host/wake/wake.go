@@ -69,7 +69,7 @@ func Run(ctx context.Context, c Config) error {
 	if err := h.restart(ctx); err != nil {
 		return fmt.Errorf("restart etcd: %w", err)
 	}
-	fmt.Fprintln(c.Out, "Done. etcd serves once more than half of the hosts are done.")
+	fmt.Fprintln(c.Out, "Done. etcd will serve after you have run this on a majority of the hosts.")
 	return nil
 }
 
@@ -85,7 +85,7 @@ func (h *host) printPlan() {
 		fmt.Fprintf(h.Out, "The new CA is added to the bundle in %s\n", path)
 	}
 	if h.File == nil {
-		fmt.Fprintf(h.Out, "The other hosts need this file. It has the key of API servers for etcd: %s\n", h.fileForOthers())
+		fmt.Fprintf(h.Out, "The other hosts need this file. It has the API servers' etcd client key: %s\n", h.fileForOthers())
 	}
 	fmt.Fprintln(h.Out, "Then etcd restarts on this host.")
 }
@@ -135,7 +135,7 @@ func putBefore(ctx context.Context, path string, certificates ...[]byte) error {
 func (h *host) restart(ctx context.Context) error {
 	peer, err := filepath.Glob(filepath.Join(h.Resources, leavesFolder, "etcd-peer-*.crt"))
 	if err != nil || len(peer) == 0 {
-		return errors.Join(errors.New("this host has no certificate for other members"), err)
+		return errors.Join(errors.New("this host has no peer certificate"), err)
 	}
 	own, err := tls.LoadX509KeyPair(peer[0], strings.TrimSuffix(peer[0], ".crt")+".key")
 	if err != nil {

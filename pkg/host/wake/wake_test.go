@@ -311,9 +311,9 @@ func TestWhatIsRefusedChangesNothing(t *testing.T) {
 			other := newCluster(t, 1)[0]
 			c.File = other.WakeFirst(other.now)
 		}, "another cluster"},
-		"a certificate for a file": {func(h *host, c *wake.Config) { c.File = h.Read(waketest.Client + ".crt") }, "the file of the first host"},
-		"half a file":              {func(h *host, c *wake.Config) { c.File = h.Read(waketest.Client + ".key")[:100] }, "the file of the first host"},
-		"an empty file":            {func(_ *host, c *wake.Config) { c.File = []byte{} }, "the file of the first host"},
+		"a certificate for a file": {func(h *host, c *wake.Config) { c.File = h.Read(waketest.Client + ".crt") }, "the first host's file"},
+		"half a file":              {func(h *host, c *wake.Config) { c.File = h.Read(waketest.Client + ".key")[:100] }, "the first host's file"},
+		"an empty file":            {func(_ *host, c *wake.Config) { c.File = []byte{} }, "the first host's file"},
 		"no key":                   {func(h *host, _ *wake.Config) { h.Remove(waketest.Client + ".key") }, "tls.key"},
 		"the key of another certificate": {func(h *host, _ *wake.Config) {
 			h.Write(waketest.Client+".key", h.Read(waketest.Peer+".key"))

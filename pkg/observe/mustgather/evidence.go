@@ -70,7 +70,7 @@ func (g *gathering) addEvidence(result *Gathered) {
 			"ConfigMaps. Address x-ipv4-0000000001-x is shown as 240.0.0.1, x-ipv6-0000000001-x as 2001:db8::1, and so on.")
 	}
 	if g.insights {
-		e.Notes = append(e.Notes, "This is an Insights archive. It has no answers of etcd itself: ask for a must-gather.")
+		e.Notes = append(e.Notes, "This is an Insights archive. It contains no etcdctl output: ask for a must-gather.")
 	}
 }
 

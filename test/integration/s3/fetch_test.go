@@ -60,7 +60,7 @@ func TestAForgedCutAlteredOrReplayedCopyIsRefused(t *testing.T) {
 	flipped[len(flipped)/2] ^= 1
 	for name, content := range map[string][]byte{"cut": genuine[:len(genuine)-1], "altered": flipped, "longer": append(genuine, 0)} {
 		w.put(made.URL, content)
-		if _, err := w.fetch(made.URL); err == nil || !strings.Contains(err.Error(), "cut short, altered") {
+		if _, err := w.fetch(made.URL); err == nil || !strings.Contains(err.Error(), "truncated, altered") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
