@@ -29,7 +29,7 @@ func collectClusterAPICRDs(ctx context.Context, repository, target string) error
 	}
 	files := []string{filepath.Join(api, "machine/v1beta1/zz_generated.crd-manifests",
 		"0000_10_machine-api_01_machines-TechPreviewNoUpgrade.crd.yaml")}
-	for _, resource := range []string{"clusters", "machines", "machinesets", "machinedeployments", "machinedrainrules"} {
+	for _, resource := range []string{"clusters", "machines", "machinesets", "machinedeployments", "machinepools", "machinedrainrules"} {
 		files = append(files, filepath.Join(module, "core/config/crd/bases", "cluster.x-k8s.io_"+resource+".yaml"))
 	}
 	return copyAll(files, target)

@@ -36,6 +36,7 @@ steps:
 - new-address: {host: master-0}
 - new-address: {host: master-1}
 - new-address: {host: master-2}
+- sleep: {for: 3s}
 - start: {host: master-0}
 - start: {host: master-1}
 - start: {host: master-2}
