@@ -14,6 +14,9 @@ type Updater interface {
 }
 
 func update(ctx context.Context, conn Conn, id facts.MemberID, peerURL string) error {
+	if l, kept := conn.(*link); kept {
+		conn = l.Conn
+	}
 	updater, ok := conn.(Updater)
 	if !ok {
 		return fmt.Errorf("%T: %w", conn, errors.ErrUnsupported)

@@ -52,6 +52,10 @@ func (e *examiner) withHeldWorkDone(s *state) (done *state, ok bool) {
 	for i := range e.slots {
 		if c := &done.slots[i]; e.held(s, i) && c.member == voter {
 			c.current, c.database, c.guardOld = latestRevision, dense, false
+			if c.unreported && c.installer == noInstaller && !c.landed {
+				// Neither the status nor a pod has this target any more.
+				c.forgetInstall()
+			}
 		}
 	}
 	return done, !s.budget || s.allowed > 0

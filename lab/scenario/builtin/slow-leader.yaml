@@ -3,8 +3,8 @@ about: Syncs take 100 ms longer. The leader stays while all disks are slow, leav
 control-planes: 3
 fsync: true
 victims: [slow, second, third]
-# A client waits for each answer, and a write takes 0.3 s on slow disks.
-load: {clients: 80, writes: 200}
+# A client waits for each answer, and a write takes up to 0.5 s on slow disks.
+load: {clients: 120, writes: 200}
 max-write-gap: 5s
 deadline: 12m
 always:
