@@ -56,6 +56,6 @@ func noLeader(c *cluster) []Finding {
 	if len(f.Members) == 0 {
 		return nil
 	}
-	f.Message = and(f.Members) + " briefly had no leader while the data was collected"
+	f.Message = and(f.Members) + " had no leader for a moment while the data was collected"
 	return []Finding{f}
 }

@@ -82,12 +82,17 @@ func (s *Server) PodSandboxStatus(_ context.Context, request *runtimeapi.PodSand
 	if found == nil {
 		return nil, status.Errorf(codes.NotFound, "no pod sandbox %s", request.GetPodSandboxId())
 	}
+	address := s.address
+	if found.config.GetLinux().GetSecurityContext().GetNamespaceOptions().GetNetwork() == runtimeapi.NamespaceMode_NODE {
+		// As with containerd: the kubelet fills in the Node's address, which may change.
+		address = ""
+	}
 	return &runtimeapi.PodSandboxStatusResponse{Status: &runtimeapi.PodSandboxStatus{
 		Id:          found.id,
 		Metadata:    found.config.GetMetadata(),
 		State:       found.state(),
 		CreatedAt:   found.created.UnixNano(),
-		Network:     &runtimeapi.PodSandboxNetworkStatus{Ip: s.address},
+		Network:     &runtimeapi.PodSandboxNetworkStatus{Ip: address},
 		Linux:       &runtimeapi.LinuxPodSandboxStatus{Namespaces: &runtimeapi.Namespace{Options: found.config.GetLinux().GetSecurityContext().GetNamespaceOptions()}},
 		Labels:      found.config.GetLabels(),
 		Annotations: found.config.GetAnnotations(),

@@ -224,7 +224,7 @@ func (p *draft) judgeInstall(n *revisionNode) NodePermission {
 	case n.Unfit:
 		// The others need not wait for it: nothing on it was touched.
 		return no(reason.NodeUnfitForInstall, "")
-	case p.singleReplica():
+	case p.singleReplica() && (len(p.nodes) == 1 || p.NodeList.Holds()):
 		return yes(reason.SingleReplicaRollout)
 	case n.landed() && !n.hostsVoter.Fails() && !n.node.Lost():
 		return yes(reason.InstallInFlight)

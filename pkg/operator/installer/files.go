@@ -79,7 +79,9 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 			return pod.Name == filesName(wanted) && pod.Status.Phase == corev1.PodFailed
 		}); i >= 0 {
 			r.Fail(fmt.Errorf("install files on node %s: %s", node.Name, strings.Join(observe.LastWords(pods[i]), "; ")))
-			if later := finishedAt(pods[i]).Add(retryFiles); c.Clock.Now().Before(later) {
+			// Other files are tried at once: after a change of address, the old ones were what failed.
+			same := pods[i].Annotations[filesAnnotation] == wanted.Annotations[filesAnnotation]
+			if later := finishedAt(pods[i]).Add(retryFiles); same && c.Clock.Now().Before(later) {
 				passBy(r, later)
 				continue
 			}
