@@ -162,11 +162,15 @@ const apiServerWarm = 15 * time.Second
 
 // newAPIServer: an API server fills the cache of a custom resource only when it is first asked for one.
 func (j *judge) newAPIServer(gap history.Gap) bool {
-	for i, f := range j.Facts[1:] {
-		before := j.Facts[i]
+	var before facts.Facts
+	for _, f := range j.Facts {
+		if f.ObjectsProblem != "" {
+			continue
+		}
 		if before.Connections > 0 && f.Connections > before.Connections && gap.From >= before.ObjectsAt && gap.To <= before.ObjectsAt+apiServerWarm {
 			return gap.Of == "objects"
 		}
+		before = f
 	}
 	return false
 }

@@ -176,6 +176,16 @@ func TestCertificatesReachAHostWithoutAMemberList(t *testing.T) {
 	h.expect("once the list is known", appFiles, "node-b")
 }
 
+func TestOnlyTheSameFilesWaitAfterAFailure(t *testing.T) {
+	h := newHosts(t)
+	h.outcome = endAs(corev1.PodFailed)
+	h.issue("node-a", "for the old address")
+	h.expect("with a certificate that fails", appFiles, "node-a")
+	h.expect("with the same one", appFiles)
+	h.issue("node-a", "for the new address")
+	h.expect("with another one", appFiles, "node-a")
+}
+
 // R13.10: the restored pods match the restored Secrets, and the hosts have moved on since.
 func TestAPodFromBeforeARestoreProvesNothing(t *testing.T) {
 	h := newHosts(t)

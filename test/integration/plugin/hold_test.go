@@ -90,6 +90,8 @@ func TestHoldAndResume(t *testing.T) {
 	if err != nil || parsed.Until.Before(began.Add(90*time.Minute)) || parsed.Until.After(time.Now().Add(90*time.Minute)) {
 		t.Errorf("the hold is %q: %v", parsed, err)
 	}
+	// A node status cannot be created with a target.
+	apply(etcd+"/status", `{`+kind+`, metadata: {name: cluster}, status: {latestAvailableRevision: 2, nodeStatuses: [{nodeName: a}]}}`)
 	apply(etcd+"/status", `{`+kind+`, metadata: {name: cluster}, status: {latestAvailableRevision: 2, nodeStatuses: [{nodeName: a, targetRevision: 2}],
   conditions: [{type: EtcdHoldInForce, status: "False", lastTransitionTime: "2026-01-01T00:00:00Z"}]}}`)
 	if out := run("hold,--until,2100-01-01T01:00+01:00", 0, "install on node a has begun"); strings.Contains(out, "WARNING") {
