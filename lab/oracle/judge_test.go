@@ -391,11 +391,6 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		"three seconds in which the API server did not answer": {nil, func(w *world) {
 			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
 		}, recorded, NotProven, "the objects were not seen"},
-		"three seconds in which a new API server did not answer": {nil, func(w *world) {
-			w.change(0, w.End.At, func(f *facts.Facts) { f.Connections = 1 })
-			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
-			w.change(14*second, w.End.At, func(f *facts.Facts) { f.Connections = 2 })
-		}, recorded, Holds, ""},
 		"three seconds without an answer before the API server was replaced": {nil, func(w *world) {
 			w.change(0, w.End.At, func(f *facts.Facts) { f.Connections = 1 })
 			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
@@ -755,6 +750,11 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 		bend   func(*world)
 	}{
 		"members that are restarted one by one for a setting that was changed": {nil, func(w *world) { w.rollOut("mb", "mc") }},
+		"three seconds in which a new API server did not answer": {nil, func(w *world) {
+			w.change(0, w.End.At, func(f *facts.Facts) { f.Connections = 1 })
+			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
+			w.change(14*second, w.End.At, func(f *facts.Facts) { f.Connections = 2 })
+		}},
 		"nothing is seen after the scenario has switched off all hosts": {nil, func(w *world) {
 			w.change(11*second, 14*second, func(f *facts.Facts) { f.MembersProblem, f.ObjectsProblem = "no", "no" })
 			for _, host := range []string{"ma", "mb", "mc"} {
