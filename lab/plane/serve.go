@@ -222,7 +222,7 @@ func (p *Plane) linkPrograms() error {
 			return fmt.Errorf("link %s: %w", name, err)
 		}
 	}
-	return installGatherScript(bin)
+	return installScripts(bin)
 }
 
 // target is a host that faults are done to. The embedded one is nil as long as it does

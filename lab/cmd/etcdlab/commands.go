@@ -72,9 +72,9 @@ func newExec() *cobra.Command {
 	return &cobra.Command{
 		Use:   "exec [-- COMMAND [ARGUMENT...]]",
 		Short: "Run a command inside the running lab; without one, a shell",
-		Long: `Run a command inside the lab's namespaces. kubectl, etcdctl and etcdutl are
-there and set up; whatever else this machine has can be used too (oc, for
-example). It exits with the command's own exit status.`,
+		Long: `Run a command inside the lab's namespaces. kubectl, oc, etcdctl, etcdutl and
+lab-ssh are there and set up; whatever else this machine has can be used
+too. It exits with the command's own exit status.`,
 		RunE: func(_ *cobra.Command, arguments []string) error {
 			if len(arguments) == 0 {
 				arguments = []string{"sh"}

@@ -1,0 +1,7 @@
+#!/bin/bash
+# Stands in for oc where the machine has none, so that the manual's commands run in the lab.
+case "$1" in
+etcd) exec oc-etcd "${@:2}" ;;
+adm) exec kubectl "${@:2}" ;;
+*) exec kubectl "$@" ;;
+esac
