@@ -147,7 +147,7 @@ func (c *controller) binaryPod(p *pass.Pass, node *facts.Node) (*corev1.Pod, err
 	}
 	name, revision := string(node.Name), strconv.Itoa(node.Etcd.Revision)
 	pod := bindata.MustDecode[corev1.Pod]("etcd/installer-pod.yaml")
-	pod.Name, pod.Labels, pod.Spec.NodeName = appBinary+"-"+name, map[string]string{appLabel: appBinary}, name
+	pod.Name, pod.Labels, pod.Spec.NodeName = appBinary+"-"+name, recordLabels(appBinary), name
 	pod.Annotations[clusterAnnotation], pod.Annotations[nodeAnnotation] = cluster, nodeUID(p, name)
 
 	container := &pod.Spec.Containers[0]

@@ -125,10 +125,16 @@ func newest(pods []*corev1.Pod, node string) *corev1.Pod {
 	return last
 }
 
+// recordLabels are those of a pod that records what a host has, and so is created again when it is evicted. A drain of
+// Cluster API ends only when it finds no pod, so it must skip these.
+func recordLabels(app string) map[string]string {
+	return map[string]string{appLabel: app, "cluster.x-k8s.io/drain": "skip"}
+}
+
 // replace makes the pod anew: the one before has the same name.
 func (c *controller) replace(ctx context.Context, wanted *corev1.Pod) error {
 	wanted.Name = filesName(wanted)
-	wanted.Labels = map[string]string{appLabel: appFiles}
+	wanted.Labels = recordLabels(appFiles)
 	wanted.Spec.InitContainers = nil
 	wanted.Spec.Containers[0].Args = append(wanted.Spec.Containers[0].Args, skipBinary)
 	if err := c.MayWrite(ctx); err != nil {
