@@ -122,7 +122,11 @@ type PassSnapshot struct {
 	GuardList      Fact
 	Guards         []PassGuard
 	Budget         PassBudget
+	Hold           PassHold
 }
+
+// PassHold is an administrator's hold as a pass saw it.
+type PassHold struct{ InForce bool }
 
 // PassMember is a member as a pass saw it.
 type PassMember struct {
@@ -152,6 +156,7 @@ type PassNode struct {
 	ControlPlane       bool
 	Ready              Fact
 	Cordoned, Deleting bool
+	Hold               PassHold
 	Addresses          []string
 	Etcd               struct {
 		Present, ContainerRunning, ContainerReady, Ready Fact

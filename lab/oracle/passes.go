@@ -260,6 +260,9 @@ func (p *passJudge) guardsBlindly() string {
 		missing = ""
 	case missing == "" && !history.True(s.GuardList):
 		missing = "the guards"
+	case missing == "" && s.VersionCurrent != nil &&
+		(s.Hold.InForce || slices.ContainsFunc(s.Nodes, func(n history.PassNode) bool { return n.Hold.InForce })):
+		// An upgrade that waits for a hold freezes nothing (rule R20.3).
 	case missing == "" && !history.True(s.VersionCurrent):
 		missing, upgrade = "that no upgrade is under way", s.VersionCurrent != nil
 	}

@@ -22,7 +22,7 @@ steps:
 - create: {machine: master-3, like: $old}
 - delete: {machine: $old}
 - wait:
-    until: not machine("$old").exists and voters == 3 and healthyVoters == 3 and budget.disruptionsAllowed == 1
+    until: not machine("$old").exists and voters == 3 and healthyVoters == 3 and len(revisions) == 3 and budget.disruptionsAllowed == 1
     within: 3m
 - hold:
     that: count(revisions, .current == 1) == 2 and all(revisions, .target == 0) and operator("Progressing").status == "True" and operator("Upgradeable").status != "False"
