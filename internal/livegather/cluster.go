@@ -98,7 +98,7 @@ func (c *Cluster) reachable(ctx context.Context) error {
 		return fmt.Errorf("%s does not accept your credentials; run `oc login`, or give --kubeconfig: %w", c.config.Host, err)
 	}
 	return fmt.Errorf("the API server %s does not answer: %w\nCheck the kubeconfig and the network. The API server also "+
-		"stops when etcd loses quorum: on a control-plane host, look at `sudo crictl ps -a --name etcd` and its logs. "+
+		"stops when etcd loses quorum: on a control-plane host, look at `sudo crictl ps -a --name etcd` and its logs, and see docs/restore.md. "+
 		"--from-dir reads a must-gather instead", c.config.Host, err)
 }
 

@@ -66,6 +66,9 @@ func (now *reading) progress() []string {
 			lines = append(lines, fmt.Sprintf("Machine %s is %s and has %s", m.Name, cmp.Or(m.Phase, "new"), member))
 		}
 	}
+	if now.old == nil && now.Action == replacement.Wait {
+		lines = append(lines, fmt.Sprintf("The old Machine is gone; waiting for %d healthy voters", now.view.Desired.Replicas))
+	}
 	if now.Action == replacement.Blocked {
 		lines = append(lines, "Waiting: "+now.Why)
 	}

@@ -36,6 +36,8 @@ starts build only what has changed.`,
 				if err := findOperator(&options); err != nil {
 					return err
 				}
+				// A rotation of the CA waits for the API servers.
+				options.APIServerOperator = true
 			}
 			if err := checkEtcd(etcd); err != nil {
 				return err

@@ -20,7 +20,7 @@ func (r *restoring) printLoss() {
 		fmt.Fprintf(r.Out, " The backup was made %s ago.", r.Now().Sub(m.Time).Round(time.Second))
 	}
 	if len(r.silent) > 0 {
-		fmt.Fprintf(r.Out, " There may be later changes on %s.", strings.Join(r.silent, ", "))
+		fmt.Fprintf(r.Out, " That leaves out %s, which did not answer and may have later changes.", strings.Join(r.silent, ", "))
 	}
 	fmt.Fprintln(r.Out)
 }

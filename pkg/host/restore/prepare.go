@@ -29,7 +29,7 @@ const (
 func (r *restoring) prepare(ctx context.Context) error {
 	r.printLoss()
 	r.printUndone(ctx)
-	fmt.Fprintln(r.Out, "Restoring it beside the current data, while the old cluster keeps running...")
+	fmt.Fprintln(r.Out, "Restoring it beside the current data; nothing is stopped yet...")
 	work := filepath.Join(r.DataDirectory, unfinished)
 	highest := max(r.contents.Revision, r.newest, int64(r.last.MaxRaftIndex)) + margin
 	peer := start.URL(r.address, start.PeerPort)
