@@ -132,6 +132,8 @@ func (p *Plane) environment(bin, path string) []string {
 		"PATH=" + bin + ":" + path,
 		"KUBECONFIG=" + p.kubeconfig(),
 		"TMPDIR=" + p.temporary(),
+		// All labs have the same address, and not all serve the same APIs.
+		"KUBECACHEDIR=" + filepath.Join(p.temporary(), "kubectl"),
 		"ETCDCTL_ENDPOINTS=" + strings.Join(endpoints, ","),
 		"ETCDCTL_CACERT=" + p.files.EtcdAuthority(),
 		"ETCDCTL_CERT=" + p.files.EtcdClient() + ".crt",

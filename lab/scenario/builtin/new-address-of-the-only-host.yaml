@@ -18,7 +18,7 @@ steps:
 - expect:
     event: {reason: MemberUpdate}
 # The Machine API asks the cloud for addresses only every 10 minutes, or when the Machine changes.
-- run: {command: [kubectl, annotate, machine, -n, openshift-machine-api, master-0, moved=yes]}
+- run: {command: [kubectl, annotate, machines.machine.openshift.io, -n, openshift-machine-api, master-0, moved=yes]}
 finally:
 - revision == 1
 - operator("Degraded").status != "True"
