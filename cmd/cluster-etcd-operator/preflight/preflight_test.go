@@ -31,7 +31,7 @@ func TestATakeOverBeginsWhileAllIsWell(t *testing.T) {
 		"a file cannot be read":             {damaged: "openshift-kube-apiserver/core/configmaps.yaml", against: "STOP    read "},
 		"a file that does not matter":       {damaged: "shop/policy/poddisruptionbudgets.yaml"},
 		"an old etcd":                       {edits: []world.Edit{world.Member(world.C, func(m *facts.Member) { m.Version = "3.5.30" })}, against: "STOP    a member runs etcd 3.5.30"},
-		"two nodes with fencing":            {edits: []world.Edit{dual}, against: "STOP    of two nodes with fencing"},
+		"two nodes with fencing":            {edits: []world.Edit{dual}, against: "STOP    two nodes with fencing"},
 		"etcd did not answer":               {edits: []world.Edit{world.Facts(func(s *facts.Snapshot) { s.MemberList = facts.Unknown })}, against: "STOP    etcd's member list could not be read"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -8,8 +8,11 @@ steps:
     until: healthyVoters == 1 and len(revisions) == 1 and all(revisions, .current == 1) and operator("Available").status == "True"
     within: 2m
 - run: {command: [kubectl, get, -n, openshift-etcd, secret/etcd-all-certs, secret/etcd-signer-in-use], within: 1m}
+- terminate: {host: master-0}
 - new-address: {host: master-0}
-- wait: {until: healthyVoters == 0, within: 20s}
+# The API server must go down with its host: the kubelet would wait for one that hangs.
+- sleep: {for: 3s}
+- start: {host: master-0}
 - run: {command: [kubectl, get, nodes], within: 2m}
 - operator: {do: start}
 - wait:
