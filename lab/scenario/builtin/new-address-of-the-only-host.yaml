@@ -22,6 +22,8 @@ steps:
     event: {reason: MemberUpdate}
 # The Machine API asks the cloud for addresses only every 10 minutes, or when the Machine changes.
 - run: {command: [kubectl, annotate, machines.machine.openshift.io, -n, openshift-machine-api, master-0, moved=yes]}
+# The load is judged by its median, so etcd must serve for most of the run.
+- sleep: {for: 90s}
 finally:
 - revision == 1
 - operator("Degraded").status != "True"
