@@ -85,8 +85,8 @@ func (c *controller) note(object any) {
 }
 
 func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
-	// The etcd resource may have a hold.
-	if !p.Snapshot.NodeList.Holds() || p.Objects.Etcd.Exists == facts.Unknown {
+	// The etcd resource may have a hold, but the installation does not wait to find that out.
+	if !p.Snapshot.NodeList.Holds() || p.Objects.Etcd.Exists == facts.Unknown && !p.Snapshot.BootstrapComplete.Fails() {
 		return pass.Result{Unread: true}
 	}
 	now := c.Clock.Now()
