@@ -74,9 +74,7 @@ func metricsCommand() *cobra.Command {
 	return serveCommand(&c, &cobra.Command{
 		Use:   "metrics",
 		Short: "Serve the metrics of etcd and of its backups to clients with a valid certificate",
-		RunE: func(command *cobra.Command, _ []string) error {
-			return serve.Run(serve.UntilMoved(command.Context(), c.TLS), c)
-		},
+		RunE:  func(command *cobra.Command, _ []string) error { return serve.Run(command.Context(), c) },
 	})
 }
 
