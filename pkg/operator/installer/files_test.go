@@ -1,6 +1,7 @@
 package installer
 
 import (
+	"net/netip"
 	"slices"
 	"strings"
 	"testing"
@@ -174,6 +175,30 @@ func TestCertificatesReachAHostWithoutAMemberList(t *testing.T) {
 	}
 	h.clusterID = 0xc1
 	h.expect("once the list is known", appFiles, "node-b")
+}
+
+// R5.5
+func TestAVoterThatQuorumNeedsIsNotRestartedForANewAddress(t *testing.T) {
+	h := newHosts(t)
+	address := netip.MustParseAddr("192.0.2.99")
+	moved := factstest.Node(factstest.B, func(n *facts.Node) { n.Addresses, n.PeerAddress = []netip.Addr{address}, address })
+	h.edits = []factstest.Edit{moved, factstest.Unhealthy(factstest.C, time.Minute)}
+	h.issue("node-b", "for the new address")
+	h.expect("while another voter is down", appFiles)
+	h.edits = []factstest.Edit{moved}
+	h.expect("when it is back", appFiles, "node-b")
+}
+
+// R4.9
+func TestClusterAPIDrainsSkipThePodsThatAreCreatedAgain(t *testing.T) {
+	h := newHosts(t)
+	apps := map[string]bool{}
+	for _, pod := range h.made {
+		apps[pod.Labels[appLabel]] = pod.Labels["cluster.x-k8s.io/drain"] == "skip"
+	}
+	if !apps[appFiles] || !apps[appBinary] {
+		t.Errorf("skipped: %v", apps)
+	}
 }
 
 func TestOnlyTheSameFilesWaitAfterAFailure(t *testing.T) {
