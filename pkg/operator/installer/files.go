@@ -53,6 +53,8 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 	if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		return (isUnfinished(pod) || pod.DeletionTimestamp != nil) && c.Clock.Since(pod.CreationTimestamp.Time) < installLimit
 	}) {
+		// These pods are no facts of a pass, so their end triggers none.
+		passBy(r, c.Clock.Now().Add(judgeAgain))
 		return
 	}
 	for i := range p.Snapshot.Nodes {

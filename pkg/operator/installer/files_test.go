@@ -263,3 +263,16 @@ func TestAHostThatHasRunEtcdInstallsWithoutItsSecrets(t *testing.T) {
 		t.Error("the smoke test has no certificates")
 	}
 }
+
+// In an idle cluster, the next pass would otherwise come after a minute, for each host.
+func TestARunningPodIsCheckedAgainSoon(t *testing.T) {
+	h := newHosts(t)
+	h.outcome = func(*corev1.Pod) corev1.PodPhase { return corev1.PodRunning }
+	h.issue("node-a", "second")
+	h.settle()
+	var r pass.Result
+	h.refresh(t.Context(), h.pass(), &r)
+	if want := h.clock.Now().Add(judgeAgain); !r.Next.Equal(want) {
+		t.Errorf("the next pass is due at %v, want %v", r.Next, want)
+	}
+}
