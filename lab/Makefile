@@ -35,7 +35,7 @@ lint: ## Check the sources of the lab's modules
 test: ## Run the tests that start nothing
 	$(GO) test -short $$($(GO) list ./... | grep -v /selftest$$)
 	@# It reads the operator's sources, of which the test cache knows nothing.
-	$(GO) test -count=1 ./selftest
+	$(GO) test -count=1 ./internal/scenarios/selftest
 
 # One lab can run at a time, hence one scenario and one test package after the
 # other. SEED plays the same choices again.

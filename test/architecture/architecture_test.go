@@ -159,8 +159,8 @@ func TestViolations(t *testing.T) {
 			want: []string{"pkg/operator/metrics imports " + ourPath("pkg/operator/guard") + ": controllers are known only"},
 		},
 		"nothing may import the lab": {
-			p:    Package{Path: "test/end", TestImports: []string{ourPath("lab/network")}},
-			want: []string{"test/end imports " + ourPath("lab/network") + ": nothing imports the lab"},
+			p:    Package{Path: "test/end", TestImports: []string{ourPath("lab/internal/host/network")}},
+			want: []string{"test/end imports " + ourPath("lab/internal/host/network") + ": nothing imports the lab"},
 		},
 		"a package whose name only starts like the lab's is free": {
 			p: Package{Path: "pkg/observe", Imports: []string{ourPath("label")}},

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/unix"
 
-	"github.com/openshift/cluster-etcd-operator/lab/campaign"
-	"github.com/openshift/cluster-etcd-operator/lab/oracle"
-	"github.com/openshift/cluster-etcd-operator/lab/session"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/session"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/campaign"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/oracle"
 )
 
 type campaignOptions struct {

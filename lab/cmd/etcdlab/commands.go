@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/openshift/cluster-etcd-operator/lab/control"
-	"github.com/openshift/cluster-etcd-operator/lab/faults"
-	"github.com/openshift/cluster-etcd-operator/lab/plane"
-	"github.com/openshift/cluster-etcd-operator/lab/view"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/view"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/plane"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/faults"
 )
 
 func newStatus() *cobra.Command {

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"github.com/openshift/cluster-etcd-operator/lab/control"
-	"github.com/openshift/cluster-etcd-operator/lab/session"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/session"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
 )
 
 const (

@@ -14,9 +14,9 @@ import (
 	"github.com/spf13/cobra"
 	"google.golang.org/grpc/grpclog"
 
-	"github.com/openshift/cluster-etcd-operator/lab/preflight"
-	"github.com/openshift/cluster-etcd-operator/lab/session"
-	"github.com/openshift/cluster-etcd-operator/lab/today"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/session"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/preflight"
 )
 
 // Exit statuses.

@@ -19,17 +19,17 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/unix"
 
-	"github.com/openshift/cluster-etcd-operator/lab/control"
-	"github.com/openshift/cluster-etcd-operator/lab/history"
-	"github.com/openshift/cluster-etcd-operator/lab/oracle"
-	"github.com/openshift/cluster-etcd-operator/lab/parts"
-	"github.com/openshift/cluster-etcd-operator/lab/plane"
-	"github.com/openshift/cluster-etcd-operator/lab/player"
-	"github.com/openshift/cluster-etcd-operator/lab/report"
-	"github.com/openshift/cluster-etcd-operator/lab/scenario"
-	"github.com/openshift/cluster-etcd-operator/lab/selftest"
-	"github.com/openshift/cluster-etcd-operator/lab/session"
-	"github.com/openshift/cluster-etcd-operator/lab/view"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/parts"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/session"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/view"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/plane"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/player"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/selftest"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/oracle"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/report"
 )
 
 // playSubcommand is the argument with which this program plays a scenario

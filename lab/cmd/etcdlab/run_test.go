@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/openshift/cluster-etcd-operator/lab/oracle"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/oracle"
 )
 
 func TestOnlyAMachineThatDidNotKeepUpIsPlayedAgain(t *testing.T) {

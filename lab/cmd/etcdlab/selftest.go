@@ -13,10 +13,10 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/unix"
 
-	"github.com/openshift/cluster-etcd-operator/lab/oracle"
-	"github.com/openshift/cluster-etcd-operator/lab/parts"
-	"github.com/openshift/cluster-etcd-operator/lab/selftest"
-	"github.com/openshift/cluster-etcd-operator/lab/session"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/parts"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/session"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/selftest"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/oracle"
 )
 
 // lightLoad is writes per second. No entry is about speed, and the full load takes half of a lab's processor time.
@@ -35,7 +35,7 @@ func newSelftest() *cobra.Command {
 		Short: "Break the operator's rules, one at a time, and see that scenarios notice",
 		Long: `Break the operator's rules, one at a time, and see that scenarios notice.
 
-For each entry of lab/selftest/broken.yaml, or each about the scenarios named, an
+For each entry of lab/internal/scenarios/selftest/broken.yaml, or each about the scenarios named, an
 operator is built whose sources are changed as the entry says (in an overlay; no
 file changes), the scenario is played with it, and the verdict must find broken
 what the entry expects. The load is light, and a scenario ends as soon as it has
@@ -66,7 +66,7 @@ func chosen(entries []selftest.Entry, scenarios []string, rule string) ([]selfte
 		}
 	}
 	if len(left) > 0 || len(found) == 0 {
-		return nil, usageError{fmt.Errorf("no broken rule is known for %s; see lab/selftest/broken.yaml", strings.TrimSpace(strings.Join(left, ", ")+" "+rule))}
+		return nil, usageError{fmt.Errorf("no broken rule is known for %s; see lab/internal/scenarios/selftest/broken.yaml", strings.TrimSpace(strings.Join(left, ", ")+" "+rule))}
 	}
 	return found, nil
 }

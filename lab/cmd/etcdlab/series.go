@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/openshift/cluster-etcd-operator/lab/history"
-	"github.com/openshift/cluster-etcd-operator/lab/monitoring"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/monitoring"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
 )
 
 func newSeries() *cobra.Command {

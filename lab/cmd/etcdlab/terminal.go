@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/openshift/cluster-etcd-operator/lab/control"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
 )
 
 // executeOnTerminal runs the command on a terminal of its own, which mirrors

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/unix"
 
-	"github.com/openshift/cluster-etcd-operator/lab/parts"
-	"github.com/openshift/cluster-etcd-operator/lab/session"
-	"github.com/openshift/cluster-etcd-operator/lab/view"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/parts"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/session"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/view"
 )
 
 func newUp() *cobra.Command {

@@ -8,9 +8,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/openshift/cluster-etcd-operator/lab/container"
-	"github.com/openshift/cluster-etcd-operator/lab/hostinit"
-	"github.com/openshift/cluster-etcd-operator/lab/today/sidecar"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today/sidecar"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/container"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
 )
 
 func main() {

@@ -1,0 +1,41 @@
+package oracle
+
+import (
+	"slices"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
+)
+
+// longestBackoff is how long the API server's gRPC client waits at most before it connects to etcd again.
+const longestBackoff = 2 * time.Minute
+
+// outage is a time in which the API server can take no writes.
+type outage struct{ from, to time.Duration }
+
+// findOutages returns the times without quorum. Each is extended by the API server's backoff, which grows with its length.
+func (j *judge) findOutages() []outage {
+	if j.Start.PrivateEtcd {
+		return nil
+	}
+	var found []outage
+	down := false
+	for _, f := range j.Facts {
+		voters, healthy := f.Voters()
+		wasDown := down
+		if down = f.MembersProblem != "" || healthy < facts.Quorum(voters); !down {
+			continue
+		}
+		if !wasDown {
+			found = append(found, outage{from: f.At})
+		}
+		last := &found[len(found)-1]
+		last.to = f.At + min(f.At-last.from, longestBackoff)
+	}
+	return found
+}
+
+// readOnly reports whether the API server could take no writes: nobody could update a status or evict a pod.
+func (j *judge) readOnly(at time.Duration) bool {
+	return slices.ContainsFunc(j.outages, func(o outage) bool { return o.from <= at && at <= o.to })
+}

@@ -1,0 +1,183 @@
+package oracle
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/faults"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
+)
+
+// restartExcuse is how long after the scenario did something to a host its etcd may
+// be started again because of it.
+const restartExcuse = 90 * time.Second
+
+// restart is another etcd for a voter than the one before.
+type restart struct {
+	voter facts.Member
+	// sample is the first one with it.
+	sample facts.Facts
+	// since is when members were last seen before that.
+	since time.Duration
+	// ran is when the process before was last seen.
+	ran time.Duration
+}
+
+func (r restart) String() string { return r.voter.Name + " at " + seconds(r.sample.At) }
+
+// findRestarts counts the processes of etcd as well.
+func (j *judge) findRestarts() (restarts []restart, processes int) {
+	running, seen := map[string]facts.Process{}, map[facts.Process]bool{}
+	ran := map[string]time.Duration{}
+	var since time.Duration
+	for _, f := range j.fresh(false) {
+		for _, m := range f.Members {
+			now, before := f.Process(m.Name), running[m.Name]
+			if now.PID == 0 {
+				continue
+			}
+			seen[now], running[m.Name] = true, now
+			if before.PID != 0 && before != now && m.Voter {
+				restarts = append(restarts, restart{m, f, since, ran[m.Name]})
+			}
+			ran[m.Name] = f.At
+		}
+		since = f.At
+	}
+	return restarts, len(seen)
+}
+
+// restarts: no voter that stays is restarted by anybody but the scenario, or more than
+// once for a revision.
+func (j *judge) restarts() {
+	const (
+		text   = "no voter is restarted but by the scenario"
+		leaves = "a restart for a new revision leaves a quorum"
+	)
+	all, processes := j.findRestarts()
+	if processes == 0 {
+		j.unproven(text, "I11 R8.6", "no process of etcd was seen")
+		return
+	}
+	var unasked, alone []fault
+	excused, rolled, done := 0, 0, map[string]int{}
+	for _, r := range all {
+		voters, healthy := r.sample.Voters()
+		switch others := j.othersAlive(r); {
+		case j.touched(r.voter.Name, r.sample.At), j.touched(r.voter.Name, r.ran+longestGap):
+			excused++
+		case done[r.voter.Name] >= r.sample.Revision-j.firstRevision():
+			unasked = append(unasked, faultAt(times(r.sample.At), "%s, with %d healthy of %d voters", r, healthy, voters))
+		default:
+			done[r.voter.Name]++
+			rolled++
+			if voters > 1 && others < facts.Quorum(voters) {
+				alone = append(alone, faultAt(times(r.sample.At), "%s, with %d others of %d voters", r, others, voters))
+			}
+		}
+	}
+	j.claim(text, "I11 R8.6", unasked, fmt.Sprintf("%d processes of etcd, %d started again by the scenario", processes, excused))
+	if rolled > 0 {
+		j.claim(leaves, "I11 R8.2", alone, fmt.Sprintf("%d restarts", rolled))
+	}
+}
+
+// firstRevision is the one that the recording began with; 0 if it shows none.
+func (j *judge) firstRevision() int {
+	for _, f := range j.fresh(true) {
+		if f.Revision > 0 {
+			return f.Revision
+		}
+	}
+	return 0
+}
+
+// othersAlive counts the other voters that are healthy, or would be without the scenario.
+func (j *judge) othersAlive(r restart) int {
+	alive := 0
+	for _, other := range r.sample.Members {
+		if other.Voter && other.ID != r.voter.ID && (other.Healthy && !j.endedWith(r, other.Name) || j.touched(other.Name, r.sample.At)) {
+			alive++
+		}
+	}
+	return alive
+}
+
+// endedWith reports whether another member had no process while the restarted one had none. If both are
+// needed for quorum, nobody lists members until they are back, and healthy.
+func (j *judge) endedWith(r restart, other string) bool {
+	return slices.ContainsFunc(j.Facts, func(f facts.Facts) bool {
+		return r.since < f.At && f.At < r.sample.At && f.Process(r.voter.Name).PID == 0 && f.Process(other).PID == 0
+	})
+}
+
+// revisions: each costs every member a restart.
+func (j *judge) revisions() {
+	const text = "no revision is made but for what the scenario changed"
+	if j.Start.ByHand {
+		return
+	}
+	first := j.firstRevision()
+	if first == 0 {
+		j.unproven(text, "R13.1", "no revision was seen")
+		return
+	}
+	var made []fault
+	last, count := first, 0
+	for _, f := range j.fresh(true) {
+		if f.Revision <= last {
+			continue
+		}
+		last, count = f.Revision, count+1
+		changes := j.countSteps(f.At, settings...)
+		if j.restored {
+			// Numbers that hosts may have are skipped first.
+			changes++
+		}
+		if j.Start.FormerOperator {
+			// Its pod is replaced.
+			changes += j.countSteps(f.At, "start the operator")
+		}
+		if count > changes && !j.mayBeDoing(f.At) {
+			made = append(made, faultAt(times(f.At), "revision %d at %s, after %d changes", last, seconds(f.At), changes))
+		}
+	}
+	j.claim(text, "R13.1", made, fmt.Sprintf("revisions %d to %d", first, last))
+}
+
+// wakes is in the name of a step that gives hosts new certificates after all expired. etcd
+// restarts for them.
+const wakes = "etcd-member wake"
+
+// settings are in the names of steps that change what the etcd pods are made from.
+var settings = []string{"edit Etcd ", "edit APIServer ", "delete Secret etcd-signer", "kubectl delete secret -n openshift-etcd etcd-signer", "kubectl delete secrets --all -n openshift-etcd", wakes, restores, scriptRestores, quorumRestores, "operator.environment", "former-operator come-back"}
+
+// countSteps counts the steps so far that have one of the texts in their names.
+func (j *judge) countSteps(until time.Duration, texts ...string) int {
+	changes := 0
+	for _, s := range j.Steps {
+		if s.From <= until && slices.ContainsFunc(texts, func(name string) bool { return strings.Contains(s.Name, name) }) {
+			changes++
+		}
+	}
+	return changes
+}
+
+// touched reports whether the scenario did something to the host lately, or may have.
+func (j *judge) touched(host string, at time.Duration) bool {
+	return j.mayBeDoing(at) || j.during(history.HostDown, host, at, restartExcuse) || slices.ContainsFunc(j.Steps, func(s history.Step) bool {
+		return s.From <= at && at <= s.To+restartExcuse && (s.Name == "reboot "+host || strings.Contains(s.Name, wakes) || strings.Contains(s.Name, "etcd-member readdress") || effectOn(host, s) >= faults.MayRestart)
+	})
+}
+
+// effectOn is what a step did to a host's member, or undid.
+func effectOn(host string, step history.Step) faults.Effect {
+	act, on, _ := strings.Cut(step.Name, " ")
+	if harm, _ := faults.Named(act); harm != nil && on == host {
+		return harm.Effect
+	}
+	return faults.None
+}
