@@ -49,6 +49,10 @@ func main() {
 		case preflight.ProbeSubcommand:
 			inside(preflight.Probe())
 			return
+		case preflight.RemoveSubcommand:
+			preflight.AwaitRoot()
+			inside(os.RemoveAll(argument(2)))
+			return
 		}
 	}
 	if err := newCommand().Execute(); err != nil {

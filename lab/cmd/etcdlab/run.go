@@ -24,6 +24,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/view"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/plane"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/preflight"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/player"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/selftest"
@@ -440,7 +441,7 @@ func judge(folder string, seed int64) (oracle.Verdict, error) {
 // removeDisks keeps the logs of a lab and removes what is large or secret.
 func removeDisks(work string) error {
 	for _, name := range []string{"hosts", "private-etcd", "bin", "certs", "kubeconfig", "tmp"} {
-		if err := os.RemoveAll(filepath.Join(work, name)); err != nil {
+		if err := preflight.RemoveAll(filepath.Join(work, name)); err != nil {
 			return fmt.Errorf("remove the hosts' disks: %w", err)
 		}
 	}

@@ -1,6 +1,4 @@
-// The binary labhost is what the lab runs inside a host: the host's first process,
-// and the launcher of containers. It is small, because a container starts by starting
-// it. Under other names it is what runs beside the etcd of another operator.
+// The binary labhost is the first process of a host. Under other names it is what runs beside the etcd of the stock operator.
 package main
 
 import (
@@ -9,7 +7,6 @@ import (
 	"path/filepath"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today/sidecar"
-	"github.com/openshift/cluster-etcd-operator/lab/internal/host/container"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
 )
 
@@ -21,27 +18,12 @@ func main() {
 		}
 		return
 	}
-	if len(os.Args) < 2 {
-		usage()
+	if len(os.Args) != 2 || os.Args[1] != hostinit.Subcommand {
+		fmt.Fprintln(os.Stderr, "labhost is the first process of a host. The lab starts it; run etcdlab instead.")
+		os.Exit(2)
 	}
-	var err error
-	switch os.Args[1] {
-	case hostinit.Subcommand:
-		err = hostinit.Run()
-	case container.Subcommand:
-		err = container.Exec()
-	default:
-		usage()
-	}
-	if err != nil {
-		fmt.Fprintf(os.Stderr, "labhost %s: %v\n", os.Args[1], err)
+	if err := hostinit.Run(); err != nil {
+		fmt.Fprintln(os.Stderr, "labhost:", err)
 		os.Exit(1)
 	}
-}
-
-func usage() {
-	fmt.Fprintln(os.Stderr, `labhost is started by the lab, not by hand:
-  labhost host         the first process of a host
-  labhost container    prepares a container and becomes its command`)
-	os.Exit(2)
 }

@@ -6,8 +6,10 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"runtime"
 	"strings"
+	"time"
 
 	cadvisorapi "github.com/google/cadvisor/info/v1"
 	cadvisorapiv2 "github.com/google/cadvisor/info/v2"
@@ -72,8 +74,22 @@ func (m *machine) VersionInfo() (*cadvisorapi.VersionInfo, error) {
 	}, nil
 }
 
-func (m *machine) ContainerInfoV2(string, cadvisorapiv2.RequestOptions) (map[string]cadvisorapiv2.ContainerInfo, error) {
-	return map[string]cadvisorapiv2.ContainerInfo{}, nil
+// ContainerInfoV2 reports the root cgroup alone, which the kubelet's eviction needs: it has the machine's use of memory.
+func (m *machine) ContainerInfoV2(name string, _ cadvisorapiv2.RequestOptions) (map[string]cadvisorapiv2.ContainerInfo, error) {
+	text, err := os.ReadFile("/proc/meminfo")
+	if err != nil {
+		return nil, err
+	}
+	var available uint64
+	_, rest, _ := strings.Cut(string(text), "MemAvailable:")
+	if _, err := fmt.Sscan(rest, &available); err != nil {
+		return nil, fmt.Errorf("read the available memory: %w", err)
+	}
+	used := m.info.MemoryCapacity - available<<10
+	return map[string]cadvisorapiv2.ContainerInfo{name: {
+		Spec:  cadvisorapiv2.ContainerSpec{HasMemory: true, Memory: cadvisorapiv2.MemorySpec{Limit: m.info.MemoryCapacity}},
+		Stats: []*cadvisorapiv2.ContainerStats{{Timestamp: time.Now(), Memory: &cadvisorapi.MemoryStats{Usage: used, WorkingSet: used}}},
+	}}, nil
 }
 
 func (m *machine) GetRequestedContainersInfo(string, cadvisorapiv2.RequestOptions) (map[string]*cadvisorapi.ContainerInfo, error) {
@@ -92,19 +108,22 @@ func (m *machine) RootFsInfo() (cadvisorapiv2.FsInfo, error) {
 	return m.GetDirFsInfo(m.root)
 }
 
+// diskSize is what a host's disk counts as. The machine's disk may be nearly full of other things.
+const diskSize = 10 << 30
+
+// GetDirFsInfo counts the sizes of the host's data, backups and logs. So a sparse file is enough to fill the disk.
 func (m *machine) GetDirFsInfo(path string) (cadvisorapiv2.FsInfo, error) {
-	var fs unix.Statfs_t
-	if err := unix.Statfs(path, &fs); err != nil {
-		return cadvisorapiv2.FsInfo{}, fmt.Errorf("read size of the file system at %s: %w", path, err)
+	var used uint64
+	// A valid pattern gives no error.
+	directories, _ := filepath.Glob("/var/lib/etcd*")
+	for _, directory := range append(directories, "/var/log") {
+		// Files come and go meanwhile.
+		_ = filepath.Walk(directory, func(_ string, info os.FileInfo, err error) error {
+			if err == nil {
+				used = min(diskSize, used+uint64(info.Size()))
+			}
+			return nil
+		})
 	}
-	size := uint64(fs.Bsize)
-	inodes, free := fs.Files, fs.Ffree
-	return cadvisorapiv2.FsInfo{
-		Mountpoint: path,
-		Capacity:   fs.Blocks * size,
-		Available:  fs.Bavail * size,
-		Usage:      (fs.Blocks - fs.Bfree) * size,
-		Inodes:     &inodes,
-		InodesFree: &free,
-	}, nil
+	return cadvisorapiv2.FsInfo{Timestamp: time.Now(), Mountpoint: path, Capacity: diskSize, Available: diskSize - used, Usage: used}, nil
 }

@@ -44,6 +44,8 @@ var all = []part{
 	{name: "crds", collect: collectCRDs},
 	{name: "featuregates", collect: collectFeatureGates},
 	{name: "manifests", collect: collectManifests, sources: []string{"manifests"}},
+	{name: "image", collect: collectImage, sources: []string{"Dockerfile", "manifests", "bindata"}},
+	{name: "runtime", collect: collectRuntime},
 }
 
 // machineSet needs older versions, so that nearly all of it is compiled again.
@@ -272,6 +274,8 @@ func skipFolder(module, path string, entry fs.DirEntry) error {
 
 func isSource(name string) bool {
 	switch filepath.Ext(name) {
+	case "":
+		return name == "Dockerfile" || name == "image-references"
 	case ".go":
 		return !strings.HasSuffix(name, "_test.go")
 	case ".mod", ".sum", ".yaml":

@@ -13,6 +13,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/plane"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/preflight"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/process"
 )
 
@@ -26,6 +27,7 @@ func failureFile(work string) string { return filepath.Join(work, "failure.txt")
 
 // Inner is pid 1 of the lab. It returns only when the lab has failed.
 func Inner(argument string) error {
+	preflight.AwaitRoot()
 	var config plane.Options
 	if err := json.Unmarshal([]byte(argument), &config); err != nil {
 		return fmt.Errorf("read configuration: %w", err)

@@ -11,8 +11,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"golang.org/x/sys/unix"
-
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/plane"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/preflight"
@@ -77,7 +75,7 @@ func (s *Session) start(options Options) error {
 	if s.Work, err = prepareWork(options.Keep); err != nil {
 		return err
 	}
-	if err := preflight.Check(options.ControlPlanes+options.Workers, s.Work); err != nil {
+	if err := preflight.Check(options.ControlPlanes+options.Workers, s.Work, options.Programs); err != nil {
 		return err
 	}
 	options.Work, options.UserNamespace = s.Work, os.Geteuid() != 0
@@ -98,10 +96,7 @@ func (s *Session) start(options Options) error {
 	s.command = exec.Command("/proc/self/exe", InnerSubcommand, string(config))
 	s.command.Stdout, s.command.Stderr = log, log
 	s.command.ExtraFiles = []*os.File{socket}
-	s.command.SysProcAttr = preflight.Namespaces()
-	s.command.SysProcAttr.Pdeathsig = unix.SIGKILL
-	s.command.SysProcAttr.Setpgid = true
-	if err := s.command.Start(); err != nil {
+	if err := preflight.Start(s.command); err != nil {
 		return fmt.Errorf("start the lab: %w", err)
 	}
 	go func() { s.ended <- s.command.Wait() }()
@@ -144,7 +139,7 @@ func clearWork(work string) error {
 	if info, err := os.Lstat(filepath.Join(work, marker)); err != nil || !info.Mode().IsRegular() {
 		return fmt.Errorf("folder %s exists and is not a lab's; remove it", work)
 	}
-	if err := os.RemoveAll(work); err != nil {
+	if err := preflight.RemoveAll(work); err != nil {
 		return fmt.Errorf("remove what an earlier lab left: %w", err)
 	}
 	return nil
@@ -184,7 +179,7 @@ func (s *Session) removeWork() error {
 	if s.keep || s.Work == "" {
 		return nil
 	}
-	if err := os.RemoveAll(s.Work); err != nil {
+	if err := preflight.RemoveAll(s.Work); err != nil {
 		return fmt.Errorf("remove the work folder: %w", err)
 	}
 	return nil

@@ -250,13 +250,13 @@ func (p *Plane) Up(ctx context.Context) error {
 	if err := p.mountRun(); err != nil {
 		return err
 	}
-	if err := p.makeImages(); err != nil {
-		return err
-	}
 	if err := p.linkPrograms(); err != nil {
 		return err
 	}
 	if err := network.SetUpBridge(p.networks()); err != nil {
+		return err
+	}
+	if err := p.serveImages(); err != nil {
 		return err
 	}
 	tls := certs.ClientTLS(etcdclient.TLSFiles{
@@ -269,7 +269,7 @@ func (p *Plane) Up(ctx context.Context) error {
 		Reaper:        p.options.Reaper,
 		Folder:        filepath.Join(p.options.Work, "hosts"),
 		Programs:      p.options.Programs,
-		Images:        p.images(),
+		Registry:      p.registry(),
 		Networks:      p.networks(),
 		APIServer:     p.apiURL(),
 		KubeAuthority: p.kubeAuthority,

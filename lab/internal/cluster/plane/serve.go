@@ -16,12 +16,9 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/parts"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/members"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today"
-	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today/sidecar"
-	"github.com/openshift/cluster-etcd-operator/lab/internal/host/container"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/faults"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hosts"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/process"
@@ -161,48 +158,6 @@ func find(program string, environment []string) (string, error) {
 	return "", fmt.Errorf("%s: not found in the lab or on this machine", program)
 }
 
-// etcdPrograms is the folder of etcd and its tools.
-func (p *Plane) etcdPrograms() string { return cmp.Or(p.options.Etcd, p.options.Programs) }
-
-func (p *Plane) images() string { return filepath.Join(p.temporary(), "images") }
-
-// sharedDisk has backups count a host's disk as 10 GiB. They leave a fifth of it free, and
-// the machine's disk may be fuller than that with other things.
-const sharedDisk = "SHARED_DISK_GIB=10"
-
-// makeImages makes those that containers can have.
-func (p *Plane) makeImages() error {
-	self, err := os.Executable()
-	if err != nil {
-		return fmt.Errorf("find this program: %w", err)
-	}
-	operator := map[string]string{memberProgram: filepath.Join(p.options.Programs, memberProgram)}
-	if p.options.Operator != "" {
-		operator[operatorProgram] = p.options.Operator
-	}
-	return errors.Join(
-		container.MakeImage(p.images(), "operator", operator, sharedDisk),
-		container.MakeImage(p.images(), today.Program, map[string]string{today.Program: self, sidecar.Operator: filepath.Join(p.options.Programs, "labhost")}),
-		p.makeEtcdImage("etcd", p.etcdPrograms()),
-		p.makeEtcdImage("next-etcd", cmp.Or(p.options.NextEtcd, p.etcdPrograms())),
-	)
-}
-
-// makeEtcdImage makes an image of the etcd in a folder.
-func (p *Plane) makeEtcdImage(image, folder string) error {
-	programs := map[string]string{sidecar.Discover: filepath.Join(p.options.Programs, "labhost")}
-	for _, name := range parts.EtcdPrograms {
-		programs[name] = filepath.Join(folder, name)
-	}
-	environment := []string{sharedDisk}
-	if !p.options.Fsync {
-		// Writing to the disk is left to the kernel: faster, and safe against all that
-		// the lab does to hosts, since their disk is the machine's.
-		environment = append(environment, "ETCD_UNSAFE_NO_FSYNC=true")
-	}
-	return container.MakeImage(p.images(), image, programs, environment...)
-}
-
 // operatorProgram is the operator's name, in the lab and where it is built.
 const operatorProgram = "cluster-etcd-operator"
 
@@ -212,9 +167,13 @@ func (p *Plane) linkPrograms() error {
 	if err := os.MkdirAll(bin, 0o755); err != nil {
 		return fmt.Errorf("make folder of programs: %w", err)
 	}
+	self, err := os.Executable()
+	if err != nil {
+		return fmt.Errorf("find this program: %w", err)
+	}
 	programs := p.options.Programs
 	for name, program := range map[string]string{
-		"kubectl": filepath.Join(programs, "kubernetes"), today.Program: filepath.Join(p.images(), today.Program, "bin", today.Program),
+		"kubectl": filepath.Join(programs, "kubernetes"), today.Program: self,
 		"etcdctl": filepath.Join(p.etcdPrograms(), "etcdctl"), "etcdutl": filepath.Join(p.etcdPrograms(), "etcdutl"),
 		"oc-etcd": filepath.Join(programs, "..", "oc-etcd"),
 		// The one that runs, or the one that would: whoever does the operator's part by hand may want it explained.

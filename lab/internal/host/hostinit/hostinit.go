@@ -11,23 +11,15 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
-	"syscall"
-	"time"
 
 	"golang.org/x/sys/unix"
 
-	"github.com/openshift/cluster-etcd-operator/lab/internal/host/container"
-	"github.com/openshift/cluster-etcd-operator/lab/internal/host/cri"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/network"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/process"
 )
 
 // peerPort is where etcd's members listen for each other.
 const peerPort = 2380
-
-// restartDelay keeps a kubelet that fails at once from spinning.
-const restartDelay = time.Second
 
 // Run is the life of a host. It returns when the lab closes the socket or when
 // the host cannot go on.
@@ -77,18 +69,18 @@ func boot(config Config) (*host, error) {
 	if err := unix.Sethostname([]byte(config.Name)); err != nil {
 		return nil, fmt.Errorf("set host name: %w", err)
 	}
-	if err := container.PrepareRoot(config.Root); err != nil {
+	if err := prepareRoot(config.Root); err != nil {
 		return nil, err
 	}
-	for source, target := range map[string]string{config.Programs: programsDir, config.Images: container.Images} {
-		if err := container.Bind(source, filepath.Join(config.Root, target), true); err != nil {
-			return nil, err
-		}
-	}
-	if err := container.EnterRoot(config.Root); err != nil {
+	if err := mount(config.Programs, filepath.Join(config.Root, programsDir), true); err != nil {
 		return nil, err
 	}
-	if err := os.Setenv("PATH", container.Path); err != nil {
+	if err := enterRoot(config.Root); err != nil {
+		return nil, err
+	}
+	// Nothing of the machine's environment applies here, least of all its proxy.
+	os.Clearenv()
+	if err := os.Setenv("PATH", path); err != nil {
 		return nil, fmt.Errorf("set search path: %w", err)
 	}
 	// Kubernetes makes pods' bind mounts visible in both directions.
@@ -98,34 +90,34 @@ func boot(config Config) (*host, error) {
 	if err := network.SetUpGuest(config.Addresses, config.Gateways); err != nil {
 		return nil, err
 	}
+	runtime := RuntimeOf(programsDir)
+	if err := runtime.configure(config); err != nil {
+		return nil, fmt.Errorf("configure the container runtime: %w", err)
+	}
 	reaper := process.NewReaper()
-	runtime := cri.New(reaper, filepath.Join(programsDir, "labhost"), container.Images, containersDir, config.Addresses[0].Addr().String())
-	host := &host{reaper: reaper, config: config, wanted: true, wake: make(chan struct{}, 1)}
-	go func() {
-		// A host without a container runtime is of no use; the lab sees it end.
-		fmt.Fprintln(os.Stderr, "container runtime:", runtime.Serve(RuntimeSocket))
-		os.Exit(1)
-	}()
-	go host.keepKubelet()
+	containerd := &service{name: "containerd", reaper: reaper, command: func() *exec.Cmd {
+		command := exec.Command(runtime.Find("containerd"), "--config="+containerdConfig)
+		command.Env = runtime.Environment()
+		return command
+	}}
+	host := &host{config: config}
+	host.kubelet = &service{name: "kubelet", reaper: reaper, command: host.kubeletCommand, after: RuntimeSocket, wake: make(chan struct{}, 1)}
+	go containerd.keep()
+	go host.kubelet.keep()
 	return host, nil
 }
 
 type host struct {
-	reaper *process.Reaper
-	config Config
-
-	mu      sync.Mutex
-	wanted  bool
-	kubelet *process.Process
-	wake    chan struct{}
+	config  Config
+	kubelet *service
 }
 
 func (h *host) obey(command Command) error {
 	switch command {
 	case StopKubelet:
-		return h.wantKubelet(false)
+		return h.kubelet.want(false)
 	case StartKubelet:
-		return h.wantKubelet(true)
+		return h.kubelet.want(true)
 	case CutPeers:
 		return network.CutPort(h.config.Addresses, peerPort)
 	case JoinPeers:
@@ -135,56 +127,7 @@ func (h *host) obey(command Command) error {
 	}
 }
 
-func (h *host) wantKubelet(wanted bool) error {
-	h.mu.Lock()
-	h.wanted = wanted
-	running := h.kubelet
-	h.mu.Unlock()
-	select {
-	case h.wake <- struct{}{}:
-	default:
-	}
-	if wanted || running == nil {
-		return nil
-	}
-	if err := running.Signal(unix.SIGKILL); err != nil {
-		return err
-	}
-	<-running.Done()
-	return nil
-}
-
-func (h *host) keepKubelet() {
-	for {
-		h.mu.Lock()
-		wanted := h.wanted
-		h.mu.Unlock()
-		if !wanted {
-			<-h.wake
-			continue
-		}
-		started, err := h.startKubelet()
-		if err != nil {
-			fmt.Fprintln(os.Stderr, "kubelet:", err)
-		} else {
-			fmt.Fprintln(os.Stderr, "kubelet ended with exit status", started.ExitCode())
-		}
-		h.mu.Lock()
-		h.kubelet = nil
-		h.mu.Unlock()
-		select {
-		case <-h.wake:
-		case <-time.After(restartDelay):
-		}
-	}
-}
-
-func (h *host) startKubelet() (*process.Process, error) {
-	log, err := os.OpenFile(KubeletLog, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o640)
-	if err != nil {
-		return nil, fmt.Errorf("open log: %w", err)
-	}
-	defer log.Close()
+func (h *host) kubeletCommand() *exec.Cmd {
 	var labels []string
 	for _, name := range slices.Sorted(maps.Keys(h.config.Labels)) {
 		labels = append(labels, name+"="+h.config.Labels[name])
@@ -206,19 +149,5 @@ func (h *host) startKubelet() (*process.Process, error) {
 		command.Args = append(command.Args, "--kubeconfig="+Kubeconfig)
 	}
 	command.Env = append(os.Environ(), "GOGC=50")
-	command.Stdout, command.Stderr = log, log
-	command.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
-	started, err := h.reaper.Start(command)
-	if err != nil {
-		return nil, err
-	}
-	h.mu.Lock()
-	h.kubelet = started
-	wanted := h.wanted
-	h.mu.Unlock()
-	if !wanted {
-		// It was stopped while it started.
-		return started, started.Signal(unix.SIGKILL)
-	}
-	return started, nil
+	return command
 }

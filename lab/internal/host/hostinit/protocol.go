@@ -29,13 +29,11 @@ const ControlDescriptor = 3
 
 // Paths in a host.
 const (
-	RuntimeSocket = "/run/cri.sock"
+	RuntimeSocket = "/run/containerd/containerd.sock"
 	KubeletConfig = "/etc/kubernetes/kubelet-config.yaml"
 	Kubeconfig    = "/etc/kubernetes/kubeconfig"
 	ManifestsDir  = "/etc/kubernetes/manifests"
-	KubeletLog    = "/var/log/kubelet.log"
 	programsDir   = "/opt/lab"
-	containersDir = "/var/lib/containers"
 	kubeletDir    = "/var/lib/kubelet"
 )
 
@@ -50,10 +48,10 @@ type Config struct {
 	Gateways  []netip.Addr
 	// Root is the host's root folder on the machine.
 	Root string
-	// Programs is the folder with the lab's programs on the machine, Images that with
-	// the images of containers.
+	// Programs is the folder with the lab's programs on the machine.
 	Programs string
-	Images   string
+	// Registry is the host and port from which images are pulled.
+	Registry string
 	// ProviderID is put into the Node.
 	ProviderID string
 	// Labels are put into the Node; the kubelet may not set all that exist.

@@ -107,12 +107,10 @@ func (h *Host) kubeletConfig() map[string]any {
 		},
 		"authorization": map[string]any{"mode": "AlwaysAllow"},
 		// Nothing below /sys/fs/cgroup belongs to a host of the lab.
-		"failCgroupV1":           false,
-		"cgroupsPerQOS":          false,
-		"enforceNodeAllocatable": []any{},
-		"failSwapOn":             false,
-		// Space on the machine's disk is not the host's own.
-		"evictionHard":                    map[string]any{},
+		"failCgroupV1":                    false,
+		"cgroupsPerQOS":                   false,
+		"enforceNodeAllocatable":          []any{},
+		"failSwapOn":                      false,
 		"localStorageCapacityIsolation":   false,
 		"volumeStatsAggPeriod":            "-1s",
 		"makeIPTablesUtilChains":          false,

@@ -137,6 +137,11 @@ func (h *Host) start() error {
 	if h.cable, err = network.Connect(fmt.Sprintf("host%d", cables.Add(1)), h.process.PID, h.Address); err != nil {
 		return err
 	}
+	for _, address := range h.Addresses {
+		if err := network.RoutePods(address); err != nil {
+			return err
+		}
+	}
 	var addresses []netip.Prefix
 	var gateways []netip.Addr
 	for i, network := range h.settings.Networks {
@@ -150,7 +155,7 @@ func (h *Host) start() error {
 		Gateways:   gateways,
 		Root:       h.Root(),
 		Programs:   h.settings.Programs,
-		Images:     h.settings.Images,
+		Registry:   h.settings.Registry,
 		ProviderID: h.ProviderID(),
 		Labels:     map[string]string{"topology.kubernetes.io/zone": h.Zone},
 	})

@@ -43,10 +43,10 @@ type Settings struct {
 	Reaper *process.Reaper
 	// Folder holds one folder per host.
 	Folder string
-	// Programs is the folder with the lab's programs, Images that with the images of
-	// containers.
+	// Programs is the folder with the lab's programs.
 	Programs string
-	Images   string
+	// Registry is the host and port from which images are pulled.
+	Registry string
 	// Networks are the bridge's addresses and masks, of one family each. Members use
 	// the first.
 	Networks []netip.Prefix

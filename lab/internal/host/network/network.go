@@ -18,7 +18,7 @@ const bridgeName = "lab0"
 // SetUpBridge creates the bridge in the network namespace of the caller, gives
 // it the addresses, and brings it and loopback up.
 func SetUpBridge(addresses []netip.Prefix) error {
-	if err := bringUp("lo"); err != nil {
+	if err := errors.Join(bringUp("lo"), forward()); err != nil {
 		return err
 	}
 	bridge := &netlink.Bridge{LinkAttrs: netlink.NewLinkAttrs()}
@@ -106,7 +106,7 @@ func (c *Cable) Remove() error {
 // SetUpGuest runs in a host: it gives the addresses to the interface that Connect
 // made and makes the gateways, one for each, the way to everything else.
 func SetUpGuest(addresses []netip.Prefix, gateways []netip.Addr) error {
-	if err := bringUp("lo"); err != nil {
+	if err := errors.Join(bringUp("lo"), forward()); err != nil {
 		return err
 	}
 	link, err := netlink.LinkByName(GuestInterface)

@@ -3,6 +3,7 @@ package preflight
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"net/netip"
@@ -11,10 +12,10 @@ import (
 	"runtime"
 	"strconv"
 	"strings"
-	"syscall"
 
 	"golang.org/x/sys/unix"
 
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/network"
 )
 
@@ -24,32 +25,18 @@ const ProbeSubcommand = "probe"
 // What a lab needs, measured with some reserve.
 const (
 	baseMemory     = 700 << 20
-	memoryPerHost  = 300 << 20
-	diskPerHost    = 300 << 20
+	memoryPerHost  = 400 << 20
+	diskPerHost    = 800 << 20
 	bytesPerMegaby = 1 << 20
 )
 
-// Namespaces are those that the lab lives in; without root there is a user
-// namespace as well.
-func Namespaces() *syscall.SysProcAttr {
-	attributes := &syscall.SysProcAttr{
-		Cloneflags: unix.CLONE_NEWNET | unix.CLONE_NEWNS | unix.CLONE_NEWPID | unix.CLONE_NEWIPC | unix.CLONE_NEWUTS,
-	}
-	if os.Geteuid() != 0 {
-		attributes.Cloneflags |= unix.CLONE_NEWUSER
-		attributes.UidMappings = []syscall.SysProcIDMap{{ContainerID: 0, HostID: os.Geteuid(), Size: 1}}
-		attributes.GidMappings = []syscall.SysProcIDMap{{ContainerID: 0, HostID: os.Getegid(), Size: 1}}
-	}
-	return attributes
-}
-
 // Check returns what speaks against starting a lab with that many hosts in the
 // existing folder work.
-func Check(hosts int, work string) error {
+func Check(hosts int, work, programs string) error {
 	if runtime.GOOS != "linux" {
 		return errors.New("the lab needs Linux")
 	}
-	return errors.Join(checkMemory(hosts), checkDisk(hosts, work), checkKernel())
+	return errors.Join(checkMemory(hosts), checkDisk(hosts, work), checkKernel(), hostinit.RuntimeOf(programs).Check())
 }
 
 func checkMemory(hosts int) error {
@@ -97,22 +84,20 @@ func checkDisk(hosts int, work string) error {
 // checkKernel tries what the lab does, in namespaces that end right away.
 func checkKernel() error {
 	command := exec.Command("/proc/self/exe", ProbeSubcommand)
-	command.SysProcAttr = Namespaces()
-	output, err := command.CombinedOutput()
-	if err == nil {
-		return nil
+	var output bytes.Buffer
+	command.Stdout, command.Stderr = &output, &output
+	if err := Start(command); err != nil {
+		return err
 	}
-	if text := strings.TrimSpace(string(output)); text != "" {
-		return errors.New(text)
+	if err := command.Wait(); err != nil {
+		return errors.New(cmp.Or(strings.TrimSpace(output.String()), err.Error()))
 	}
-	if os.Geteuid() != 0 {
-		return fmt.Errorf("the kernel does not let an ordinary user make namespaces (%w); allow it (sysctl user.max_user_namespaces, kernel.unprivileged_userns_clone, kernel.apparmor_restrict_unprivileged_userns) or run as root", err)
-	}
-	return fmt.Errorf("the kernel does not let this process make namespaces: %w", err)
+	return nil
 }
 
 // Probe runs in namespaces of its own and tries what the lab needs there.
 func Probe() error {
+	AwaitRoot()
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""); err != nil {
 		return fmt.Errorf("missing kernel feature: private mounts: %w", err)
 	}

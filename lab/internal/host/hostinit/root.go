@@ -1,4 +1,4 @@
-package container
+package hostinit
 
 import (
 	"errors"
@@ -9,21 +9,16 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Path is the search path in hosts, and in containers that set none.
-const Path = "/usr/local/sbin:" + programsDir + ":/usr/sbin:/usr/bin:/sbin:/bin"
-
-// programsDir is where a container has the programs of its image: in the default
-// path, and of the machine's own folders the one that is missed least.
-const programsDir = "/usr/local/bin"
+// path is the search path in hosts.
+const path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 // devices of the machine that programs need; none gives access to hardware.
 var devices = []string{"null", "zero", "full", "random", "urandom", "tty"}
 
-// PrepareRoot makes root, an existing folder, ready to become the root of the
-// calling process: the machine's programs, devices, /sys and a fresh /proc. It
-// must run in a mount namespace of its own and in the process namespace whose
-// /proc is wanted.
-func PrepareRoot(root string) error {
+// prepareRoot makes root, an existing folder, ready to become the root of the
+// calling process: the machine's programs, devices, and a fresh /proc, /sys and /run. It
+// must run in the host's own namespaces.
+func prepareRoot(root string) error {
 	// Nothing of what follows may spread to the namespace this one was made from.
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""); err != nil {
 		return fmt.Errorf("make mounts private: %w", err)
@@ -44,11 +39,24 @@ func PrepareRoot(root string) error {
 			return err
 		}
 	}
-	if err := unix.Mount("proc", filepath.Join(root, "proc"), "proc", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC, ""); err != nil {
-		return fmt.Errorf("mount /proc: %w", err)
+	// As on RHCOS, /usr/local is writable and lives in /var.
+	local := filepath.Join(root, "var/usrlocal")
+	if err := os.MkdirAll(filepath.Join(local, "bin"), 0o755); err != nil {
+		return fmt.Errorf("prepare root: %w", err)
 	}
-	if err := unix.Mount("/sys", filepath.Join(root, "sys"), "", unix.MS_BIND|unix.MS_REC, ""); err != nil {
-		return fmt.Errorf("bind /sys: %w", err)
+	if err := bind(local, filepath.Join(root, "usr/local"), false); err != nil {
+		return err
+	}
+	// The empty /sys/fs/cgroup keeps the machine's cgroups out of reach.
+	for _, m := range []struct{ kind, dir, options string }{
+		{"proc", "proc", ""}, {"sysfs", "sys", ""}, {"tmpfs", "sys/fs/cgroup", "mode=755"}, {"tmpfs", "run", "mode=755"},
+	} {
+		if err := unix.Mount(m.kind, filepath.Join(root, m.dir), m.kind, unix.MS_NOSUID|unix.MS_NODEV, m.options); err != nil {
+			return fmt.Errorf("mount /%s: %w", m.dir, err)
+		}
+	}
+	if err := os.Symlink("../run", filepath.Join(root, "var/run")); err != nil && !errors.Is(err, os.ErrExist) {
+		return fmt.Errorf("prepare root: %w", err)
 	}
 	return prepareDevices(filepath.Join(root, "dev"))
 }
@@ -64,7 +72,7 @@ func mirror(dir, root string) error {
 		return fmt.Errorf("prepare root: %w", err)
 	}
 	if info.Mode()&os.ModeSymlink == 0 {
-		return Bind(dir, inside, true)
+		return mount(dir, inside, true)
 	}
 	target, err := os.Readlink(dir)
 	if err != nil {
@@ -83,13 +91,13 @@ func prepareDevices(dev string) error {
 		return fmt.Errorf("mount /dev: %w", err)
 	}
 	for _, name := range devices {
-		if err := Bind(filepath.Join("/dev", name), filepath.Join(dev, name), false); err != nil {
+		if err := mount(filepath.Join("/dev", name), filepath.Join(dev, name), false); err != nil {
 			return err
 		}
 	}
 	// The kubelet reads the kernel's log where it may.
 	if _, err := os.Stat("/dev/kmsg"); err == nil {
-		if err := Bind("/dev/kmsg", filepath.Join(dev, "kmsg"), false); err != nil {
+		if err := mount("/dev/kmsg", filepath.Join(dev, "kmsg"), false); err != nil {
 			return err
 		}
 	}
@@ -116,9 +124,9 @@ func prepareDevices(dev string) error {
 	return nil
 }
 
-// Bind makes source, a file or a folder, visible at target, which is created
+// mount makes source, a file or a folder, visible at target, which is created
 // where it is missing.
-func Bind(source, target string, readOnly bool) error {
+func mount(source, target string, readOnly bool) error {
 	info, err := os.Stat(source)
 	if err != nil {
 		return fmt.Errorf("bind %s: %w", source, err)
@@ -164,9 +172,9 @@ func bind(source, target string, readOnly bool) error {
 	return nil
 }
 
-// EnterRoot makes root the root folder of this process and its namespace and
+// enterRoot makes root the root folder of this process and its namespace and
 // lets go of the old one.
-func EnterRoot(root string) error {
+func enterRoot(root string) error {
 	if err := os.Chdir(root); err != nil {
 		return fmt.Errorf("enter root: %w", err)
 	}

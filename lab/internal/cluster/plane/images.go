@@ -1,0 +1,90 @@
+package plane
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/parts"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today/sidecar"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/images"
+)
+
+// sharedDisk has backups count a host's disk as 10 GiB. They leave a fifth of it free, and
+// the machine's disk may be fuller than that with other things.
+const sharedDisk = "SHARED_DISK_GIB=10"
+
+// etcdPrograms is the folder of etcd and its tools.
+func (p *Plane) etcdPrograms() string { return cmp.Or(p.options.Etcd, p.options.Programs) }
+
+// registry is the address from which hosts pull images.
+func (p *Plane) registry() string { return net.JoinHostPort(p.networks()[0].Addr().String(), "5000") }
+
+// serveImages runs the registry until the lab ends.
+func (p *Plane) serveImages() error {
+	all, err := p.images()
+	if err != nil {
+		return err
+	}
+	listener, err := net.Listen("tcp", p.registry())
+	if err != nil {
+		return fmt.Errorf("start the registry: %w", err)
+	}
+	server := &http.Server{Handler: images.Registry(all), ReadHeaderTimeout: time.Minute}
+	go func() { p.fail(fmt.Errorf("registry: %w", server.Serve(listener))) }()
+	return nil
+}
+
+// images returns those that pods can name.
+func (p *Plane) images() (map[string]images.Image, error) {
+	self, err := os.Executable()
+	if err != nil {
+		return nil, fmt.Errorf("find this program: %w", err)
+	}
+	labhost := filepath.Join(p.options.Programs, "labhost")
+	base, err := images.Base(self, labhost)
+	if err != nil {
+		return nil, err
+	}
+	operator, err := parts.ImageFiles(p.options.Programs, p.options.Operator)
+	if err != nil {
+		return nil, err
+	}
+	etcd := func(folder string) map[string]string {
+		files := map[string]string{"/usr/bin/" + sidecar.Discover: labhost}
+		for _, name := range parts.EtcdPrograms {
+			files["/usr/bin/"+name] = filepath.Join(folder, name)
+		}
+		return files
+	}
+	etcdEnvironment := []string{sharedDisk}
+	if !p.options.Fsync {
+		// Writing to the disk is left to the kernel: faster, and safe against all that
+		// the lab does to hosts, since their disk is the machine's.
+		etcdEnvironment = append(etcdEnvironment, "ETCD_UNSAFE_NO_FSYNC=true")
+	}
+	all := map[string]images.Image{hostinit.SandboxImage: {Layers: []*images.Layer{base}, Command: []string{"sleep", "infinity"}}}
+	for _, image := range []struct {
+		name        string
+		files       map[string]string
+		environment []string
+	}{
+		{"operator", operator, []string{sharedDisk}},
+		{"etcd", etcd(p.etcdPrograms()), etcdEnvironment},
+		{"next-etcd", etcd(cmp.Or(p.options.NextEtcd, p.etcdPrograms())), etcdEnvironment},
+		{today.Program, map[string]string{"/usr/bin/" + today.Program: self, "/usr/bin/" + sidecar.Operator: labhost}, nil},
+	} {
+		layer, err := images.NewLayer(image.files)
+		if err != nil {
+			return nil, err
+		}
+		all[image.name] = images.Image{Layers: []*images.Layer{base, layer}, Environment: image.environment}
+	}
+	return all, nil
+}
