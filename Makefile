@@ -25,10 +25,21 @@ WALK_SEED ?= 1
 help: ## Print the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' Makefile
 
+# The extension of openshift-tests, which the image has compressed.
+TESTS := cluster-etcd-operator-tests-ext
 .PHONY: build
 build: ## Build the operator into bin/
 	@echo 'building the operator: about 4 minutes on 2 cores the first time, seconds later on'
 	$(GO_BUILD) -ldflags '-X $(VERSION_VARIABLE)=$(VERSION)' -o bin/ ./cmd/...
+	@cd bin && if [[ $(TESTS) -nt $(TESTS).gz ]]; then gzip -n1 <$(TESTS) >.$(TESTS).gz && mv .$(TESTS).gz $(TESTS).gz; fi
+
+# What `make image` builds, and with which tool. IMAGE_FLAGS can set the Dockerfile's BUILDER_IMAGE and BASE_IMAGE.
+IMAGE ?= cluster-etcd-operator
+IMAGE_BUILDER ?= $(firstword $(shell command -v podman buildah docker))
+IMAGE_FLAGS ?=
+.PHONY: image
+image: ## Build the image IMAGE from the Dockerfile, with podman, buildah or docker
+	$(or $(IMAGE_BUILDER),$(error install podman, buildah or docker)) build $(IMAGE_FLAGS) --build-arg VERSION=$(VERSION) -t $(IMAGE) .
 
 # What `make dist` builds for, and the URL below which its archives will be published.
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
