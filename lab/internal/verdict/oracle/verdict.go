@@ -130,3 +130,14 @@ func (v Verdict) String() string {
 	}
 	return text.String()
 }
+
+// Summary is the result and the claims about writes.
+func (v Verdict) Summary() string {
+	text := fmt.Sprintf("verdict of %s: %s\n", v.Scenario, v.Result())
+	for _, claim := range v.Claims {
+		if strings.Contains(claim.Text, "write") {
+			text += fmt.Sprintf("   %-10s %s\n", claim.Result, claim)
+		}
+	}
+	return text + fmt.Sprintf("   verdict.txt has all %d claims, and what they assume\n", len(v.Claims))
+}
