@@ -22,7 +22,7 @@ command:
 
 .PHONY: lab
 lab: operator command ## Start the lab with the operator and watch it
-	../bin/etcdlab up --operator-binary ../bin/cluster-etcd-operator
+	../bin/etcdlab up --operator-pod --operator-binary ../bin/cluster-etcd-operator
 
 .PHONY: lint
 lint: ## Check the sources of the lab's modules
@@ -53,7 +53,7 @@ operator:
 
 .PHONY: demo
 demo: operator build ## Install a cluster and replace a machine under load, watch it, and judge what happened
-	../bin/etcdlab run replace-one
+	../bin/etcdlab run --brief replace-one
 
 .PHONY: test-lab
 test-lab: operator build lint test ## Check the sources, run the tests that start nothing, and play the short scenarios with the operator (13 minutes once built)

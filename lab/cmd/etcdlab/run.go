@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -47,6 +48,7 @@ type runOptions struct {
 	out      string
 	keep     bool
 	fsync    bool
+	brief    bool
 	// mostWrites caps the load, unless it is 0.
 	mostWrites int
 	// enough, if set, ends a scenario once it accepts the verdict on what is recorded so far.
@@ -86,6 +88,7 @@ with a picture (report.html) stay in a folder that is printed. The exit status i
 	flags.StringVar(&options.etcd, "etcd-version", "", etcdVersionHelp)
 	flags.StringVar(&options.out, "out", "", "empty or new folder for recordings, logs and verdicts (default: a new one below the temporary folder)")
 	flags.BoolVar(&options.keep, "keep", false, "keep the hosts' disks as well")
+	flags.BoolVar(&options.brief, "brief", false, "print only what happens to members and Machines, and a short verdict; the steps go to steps.log")
 	flags.BoolVar(&options.fsync, "fsync", false, "let etcd wait for the disk at each write, as in production")
 	return command
 }
@@ -331,6 +334,12 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 			return oracle.Verdict{}, fmt.Errorf("%s: next-etcd: %w", file, err)
 		}
 	}
+	if s.Release != "" {
+		var err error
+		if lab.Release, err = parts.BuildRelease(ctx, lab.Programs, s.Release, os.Stderr); err != nil {
+			return oracle.Verdict{}, fmt.Errorf("%s: release: %w", file, err)
+		}
+	}
 	claimed, err := session.Claim()
 	if err != nil {
 		return oracle.Verdict{}, err
@@ -340,7 +349,9 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 	}
 	fmt.Printf("\n== %s: %s\n", s.Name, s.About)
 	for _, victim := range s.Victims {
-		fmt.Printf("   $%s is %s\n", victim, s.Chosen[victim])
+		if !options.brief {
+			fmt.Printf("   $%s is %s\n", victim, s.Chosen[victim])
+		}
 	}
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return oracle.Verdict{}, errors.Join(fmt.Errorf("make the folder of the recording: %w", err), claimed.Release())
@@ -357,22 +368,32 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 	for _, family := range s.IPFamilies {
 		lab.Families = append(lab.Families, plane.Family(family))
 	}
-	lab.ClusterAPI = s.ClusterAPI
+	lab.ClusterAPI, lab.OperatorPod, config.Release = s.ClusterAPI, s.OperatorPod, lab.Release
 	lab.MachineSet, lab.APIServerOperator, lab.CertificatesLive = s.MachineSet, s.APIServerOperator, time.Duration(s.CertificatesLive)
 	lab.Bootstrap, lab.Delayed, lab.FormerOperator = s.Bootstrap, s.Delayed, s.FormerOperator
 	lab.Fsync, lab.Keep = options.fsync || s.Fsync, filepath.Join(folder, "lab")
 	if !s.ByHand {
 		lab.Operator, config.Operator = options.operator, options.operator
 	}
+	screen, story := view.New(os.Stdout, isTerminal(os.Stdout)), view.NewStory(io.Discard)
+	if options.brief {
+		steps, err := os.Create(filepath.Join(folder, "steps.log"))
+		if err != nil {
+			return oracle.Verdict{}, errors.Join(err, claimed.Release())
+		}
+		defer steps.Close()
+		screen, story = view.New(steps, false), view.NewStory(os.Stdout)
+	}
 	running, err := claimed.Start(lab)
 	if err != nil {
 		return oracle.Verdict{}, err
 	}
-	p := &performance{config: config, screen: view.New(os.Stdout, isTerminal(os.Stdout)), ended: make(chan error, 1)}
+	p := &performance{config: config, screen: screen, ended: make(chan error, 1)}
 	playing, finish := context.WithCancel(ctx)
 	defer finish()
 	err = running.Run(playing, func(status plane.Status) {
 		p.screen.Show(status)
+		story.Show(status)
 		if status.Phase == plane.Ready && !p.began {
 			p.began = true
 			go func() {
@@ -400,7 +421,7 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 	if err != nil {
 		return oracle.Verdict{}, err
 	}
-	return judge(folder, options.seed)
+	return judge(folder, options)
 }
 
 // awaitVerdict judges a growing recording until enough accepts the verdict or ctx ends.
@@ -419,7 +440,7 @@ func awaitVerdict(ctx context.Context, folder string, enough func(oracle.Verdict
 }
 
 // judge prints the verdict and keeps it, and the report, beside the recording.
-func judge(folder string, seed int64) (oracle.Verdict, error) {
+func judge(folder string, options runOptions) (oracle.Verdict, error) {
 	recording, err := history.Read(folder)
 	if err != nil {
 		return oracle.Verdict{}, err
@@ -429,7 +450,10 @@ func judge(folder string, seed int64) (oracle.Verdict, error) {
 	if err := os.WriteFile(filepath.Join(folder, "verdict.txt"), []byte(text), 0o644); err != nil {
 		return oracle.Verdict{}, fmt.Errorf("keep the verdict: %w", err)
 	}
-	fmt.Printf("%s   seed %d, recording and logs in %s\n", text, seed, folder)
+	if options.brief && verdict.Holds() {
+		text = verdict.Summary()
+	}
+	fmt.Printf("%s   seed %d, recording and logs in %s\n", text, options.seed, folder)
 	page, err := report.Write(folder, recording, verdict)
 	if err != nil {
 		return oracle.Verdict{}, err

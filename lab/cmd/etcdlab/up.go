@@ -32,6 +32,9 @@ starts build only what has changed.`,
 			if err := checkCounts(options); err != nil {
 				return err
 			}
+			if options.OperatorPod && options.Operator == "" {
+				return usageError{errors.New("--operator-pod needs --operator-binary")}
+			}
 			if options.Operator != "" {
 				if err := findOperator(&options); err != nil {
 					return err
@@ -51,6 +54,7 @@ starts build only what has changed.`,
 	flags.StringVar(&options.Keep, "keep", "", "empty or new folder to work in; it is kept afterwards, with logs and data")
 	flags.StringVar(&etcd, "etcd-version", "", etcdVersionHelp)
 	flags.StringVar(&options.Operator, "operator-binary", "", "program to run as the operator, and to start again when it ends; its log is log/operator.log in the work folder")
+	flags.BoolVar(&options.OperatorPod, "operator-pod", false, "run --operator-binary as the Deployment in manifests/, with Services and NetworkPolicies")
 	flags.BoolVar(&options.PrivateEtcd, "private-etcd", false, "give the API server an etcd of its own, to watch what happens without quorum")
 	flags.BoolVar(&options.MachineSet, "machine-set", false, "run the operator of ControlPlaneMachineSets as well")
 	flags.BoolVar(&options.ClusterAPI, "cluster-api", false, "run the Machine controller of Cluster API as well")

@@ -1,7 +1,7 @@
 //go:build kubernetes
 
-// The binary kubernetes is the API server, the controller manager, the kubelet
-// and kubectl in one file. See doc.go.
+// The binary kubernetes is the API server, the controller manager, the scheduler, the kubelet,
+// kube-proxy and kubectl in one file. See doc.go.
 package main
 
 import (
@@ -19,6 +19,8 @@ import (
 	kubectlutil "k8s.io/kubectl/pkg/cmd/util"
 	apiserver "k8s.io/kubernetes/cmd/kube-apiserver/app"
 	controllermanager "k8s.io/kubernetes/cmd/kube-controller-manager/app"
+	proxy "k8s.io/kubernetes/cmd/kube-proxy/app"
+	scheduler "k8s.io/kubernetes/cmd/kube-scheduler/app"
 
 	"github.com/openshift/cluster-etcd-operator/lab/cmd/kubernetes/kubelet"
 )
@@ -38,6 +40,10 @@ func main() {
 		run(apiserver.NewAPIServerCommand())
 	case "kube-controller-manager":
 		run(controllermanager.NewControllerManagerCommand())
+	case "kube-scheduler":
+		run(scheduler.NewSchedulerCommand())
+	case "kube-proxy":
+		run(proxy.NewProxyCommand())
 	case "kubelet":
 		run(kubelet.NewCommand())
 	case "kubectl":
@@ -54,6 +60,6 @@ func run(command *cobra.Command) {
 }
 
 func usage() {
-	fmt.Fprintln(os.Stderr, "usage: kubernetes kube-apiserver|kube-controller-manager|kubelet|kubectl [arguments]")
+	fmt.Fprintln(os.Stderr, "usage: kubernetes kube-apiserver|kube-controller-manager|kube-scheduler|kube-proxy|kubelet|kubectl [arguments]")
 	os.Exit(2)
 }

@@ -43,6 +43,19 @@ func collectCRDs(ctx context.Context, repository, target string) error {
 	return copyAll(files, target)
 }
 
+// collectTechPreview takes the CRD of the etcd resource that has the quota.
+func collectTechPreview(ctx context.Context, repository, target string) error {
+	module, err := findAPI(ctx, repository)
+	if err != nil {
+		return err
+	}
+	file, err := findCRD(filepath.Join(module, "operator/v1/zz_generated.crd-manifests"), "etcds-TechPreviewNoUpgrade")
+	if err != nil {
+		return err
+	}
+	return copyAll([]string{file}, target)
+}
+
 func findAPI(ctx context.Context, repository string) (string, error) {
 	return findModule(ctx, filepath.Join(repository, "lab"), "github.com/openshift/api")
 }

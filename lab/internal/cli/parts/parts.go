@@ -42,6 +42,7 @@ var all = []part{
 	{name: "kubernetes", program: "./cmd/kubernetes", sources: []string{"lab/cmd/kubernetes"}},
 	{name: "labmachines", program: "./cmd/labmachines", sources: []string{"lab/cmd/labmachines", "lab/internal/cluster/control", "lab/internal/cluster/provider", "lab/internal/cluster/twins"}},
 	{name: "crds", collect: collectCRDs},
+	{name: "techpreview", collect: collectTechPreview},
 	{name: "featuregates", collect: collectFeatureGates},
 	{name: "manifests", collect: collectManifests, sources: []string{"manifests"}},
 	{name: "image", collect: collectImage, sources: []string{"Dockerfile", "manifests", "bindata"}},

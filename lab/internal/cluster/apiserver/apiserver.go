@@ -3,6 +3,7 @@ package apiserver
 import (
 	"net/netip"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -79,8 +80,7 @@ func Arguments(files Files, address netip.Addr, port int, services []string, etc
 	}, NewAudit(folder).arguments()...)
 }
 
-// controllers that the lab needs; no scheduler runs, since all pods here name
-// their node.
+// controllers that the lab needs.
 var controllers = []string{
 	"namespace-controller",
 	"garbage-collector-controller",
@@ -94,7 +94,11 @@ var controllers = []string{
 }
 
 // ControllerManagerArguments returns kube-controller-manager's.
-func ControllerManagerArguments(files Files, kubeconfig, folder string) []string {
+func ControllerManagerArguments(files Files, kubeconfig, folder string, deployments bool) []string {
+	controllers := controllers
+	if deployments {
+		controllers = slices.Concat(controllers, []string{"deployment-controller", "replicaset-controller", "endpointslice-controller"})
+	}
 	return []string{
 		"kube-controller-manager",
 		"--kubeconfig=" + kubeconfig,

@@ -91,7 +91,7 @@ func relative(file string) string {
 }
 
 // Follow writes the certificates and targets that the monitors ask for at the moment. What
-// cannot be read stays as it was. The operator has no pod in the API, so the caller describes it.
+// cannot be read stays as it was. The caller describes the operator, unless that is a pod.
 func (m *Manifests) Follow(ctx context.Context, client kubernetes.Interface, operator corev1.Pod, write Write) error {
 	var failures []error
 	for _, monitor := range m.monitors {

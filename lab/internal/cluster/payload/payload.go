@@ -106,6 +106,16 @@ func (i *Installer) define(ctx context.Context, definitions []*unstructured.Unst
 	return group.Wait()
 }
 
+// Redefine replaces CRDs with those in a directory of the parts.
+func (i *Installer) Redefine(ctx context.Context, directory string) error {
+	definitions, err := ReadFolder(filepath.Join(i.parts, directory))
+	for _, definition := range definitions {
+		_, failed := i.client.Resource(definitionResource).Apply(ctx, definition.GetName(), definition, metav1.ApplyOptions{FieldManager: "lab", Force: true})
+		err = errors.Join(err, failed)
+	}
+	return err
+}
+
 // InstallNamespaces creates those of the manifests and no more: kubelets give up
 // for a while on pods whose namespace is missing.
 func (i *Installer) InstallNamespaces(ctx context.Context) error {
@@ -158,8 +168,8 @@ func (c Cluster) Objects() ([]*unstructured.Unstructured, error) {
 	return decode(&text)
 }
 
-// notHere are kinds among the manifests that the lab has no use for: it runs the
-// operator as a process of its own, and package monitoring reads the others.
+// notHere are kinds among the manifests that others read: package plane the
+// Deployment, and package monitoring the rest.
 var notHere = []string{"Deployment", "ServiceMonitor", "PrometheusRule"}
 
 // inOrder puts namespaces before what may be in them. A release has dozens of

@@ -52,7 +52,9 @@ func (p *Plane) start(c *child, crashed func(error)) error {
 	command.Env = append(append(os.Environ(), "TMPDIR="+p.temporary()), c.environment...)
 	command.Dir = p.options.Work
 	command.Stdout, command.Stderr = log, log
-	command.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
+	// Linux may share the cores equally between sessions. All daemons stay in one, so that together they cannot
+	// starve etcd and the load, which have sessions of their own.
+	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	started, err := p.options.Reaper.Start(command)
 	if err != nil {
 		return err

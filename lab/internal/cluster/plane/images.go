@@ -20,6 +20,17 @@ import (
 // the machine's disk may be fuller than that with other things.
 const sharedDisk = "SHARED_DISK_GIB=10"
 
+// releasedImage has the binaries of Options.Release.
+const releasedImage = "released"
+
+// firstImage is the operator's image that the cluster begins with.
+func (p *Plane) firstImage() string {
+	if p.options.Release != "" {
+		return releasedImage
+	}
+	return "operator"
+}
+
 // etcdPrograms is the folder of etcd and its tools.
 func (p *Plane) etcdPrograms() string { return cmp.Or(p.options.Etcd, p.options.Programs) }
 
@@ -38,8 +49,10 @@ func (p *Plane) serveImages() error {
 	}
 	server := &http.Server{Handler: images.Registry(all), ReadHeaderTimeout: time.Minute}
 	go func() { p.fail(fmt.Errorf("registry: %w", server.Serve(listener))) }()
-	return nil
+	return hostinit.RuntimeOf(p.options.Programs).FillStore(p.options.Reaper, p.imageStore(), p.registry(), "etcd", p.firstImage())
 }
+
+func (p *Plane) imageStore() string { return filepath.Join(p.temporary(), "images") }
 
 // images returns those that pods can name.
 func (p *Plane) images() (map[string]images.Image, error) {
@@ -63,23 +76,33 @@ func (p *Plane) images() (map[string]images.Image, error) {
 		}
 		return files
 	}
-	etcdEnvironment := []string{sharedDisk}
+	// With a second thread, each etcd spends much of the shared cores on waking it.
+	etcdEnvironment := []string{sharedDisk, "GOMAXPROCS=1"}
 	if !p.options.Fsync {
 		// Writing to the disk is left to the kernel: faster, and safe against all that
 		// the lab does to hosts, since their disk is the machine's.
 		etcdEnvironment = append(etcdEnvironment, "ETCD_UNSAFE_NO_FSYNC=true")
 	}
 	all := map[string]images.Image{hostinit.SandboxImage: {Layers: []*images.Layer{base}, Command: []string{"sleep", "infinity"}}}
-	for _, image := range []struct {
+	type content struct {
 		name        string
 		files       map[string]string
 		environment []string
-	}{
+	}
+	contents := []content{
 		{"operator", operator, []string{sharedDisk}},
 		{"etcd", etcd(p.etcdPrograms()), etcdEnvironment},
 		{"next-etcd", etcd(cmp.Or(p.options.NextEtcd, p.etcdPrograms())), etcdEnvironment},
 		{today.Program, map[string]string{"/usr/bin/" + today.Program: self, "/usr/bin/" + sidecar.Operator: labhost}, nil},
-	} {
+	}
+	if p.options.Release != "" {
+		files := map[string]string{}
+		for _, name := range []string{operatorProgram, memberProgram} {
+			files["/usr/bin/"+name] = filepath.Join(p.options.Release, name)
+		}
+		contents = append(contents, content{releasedImage, files, nil})
+	}
+	for _, image := range contents {
 		layer, err := images.NewLayer(image.files)
 		if err != nil {
 			return nil, err

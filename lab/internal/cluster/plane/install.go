@@ -1,6 +1,7 @@
 package plane
 
 import (
+	"bytes"
 	"context"
 	_ "embed"
 	"errors"
@@ -64,7 +65,8 @@ func (p *Plane) bootstrap(ctx context.Context, node *hosts.Host) error {
 	if err != nil {
 		return err
 	}
-	files := map[string][]byte{filepath.Join(hostinit.ManifestsDir, "bootkube.yaml"): bootkube}
+	render := bytes.ReplaceAll(bootkube, []byte("image: operator"), []byte("image: "+p.firstImage()))
+	files := map[string][]byte{filepath.Join(hostinit.ManifestsDir, "bootkube.yaml"): render}
 	for _, object := range objects {
 		if name := forRender[object.GetKind()+"/"+object.GetName()]; name != "" {
 			if files[filepath.Join(manifests, name)], err = yaml.Marshal(object.Object); err != nil {

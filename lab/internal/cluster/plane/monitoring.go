@@ -48,7 +48,7 @@ func (p *Plane) startMonitoring(ctx context.Context) error {
 		ObjectMeta: metav1.ObjectMeta{Namespace: operatorNamespace, Name: "etcd-operator", Labels: map[string]string{"app": "etcd-operator"}},
 	}
 	go keep(ctx, "monitoring", followInterval, func(ctx context.Context) error {
-		if operator.Status.PodIP == "" && p.revisionIsReported(ctx) {
+		if !p.options.OperatorPod && operator.Status.PodIP == "" && p.revisionIsReported(ctx) {
 			operator.Status.PodIP = "127.0.0.1"
 		}
 		return manifests.Follow(ctx, p.client, operator, write)
@@ -77,6 +77,13 @@ func (p *Plane) introducePrometheus(ctx context.Context, write monitoring.Write)
 	token, err := p.token(ctx, "openshift-monitoring", "prometheus-k8s")
 	if err != nil {
 		return err
+	}
+	// What the service CA operator does.
+	if _, err := p.client.CoreV1().Secrets(operatorNamespace).Create(ctx, &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Name: "etcd-operator-serving-cert"},
+		Data:       map[string][]byte{corev1.TLSCertKey: pair.Certificate, corev1.TLSPrivateKeyKey: pair.Key},
+	}, metav1.CreateOptions{}); err != nil {
+		return fmt.Errorf("create the operator's serving certificate: %w", err)
 	}
 	return errors.Join(
 		writeBelow(servingCert+".crt", pair.Certificate), writeBelow(servingCert+".key", pair.Key),

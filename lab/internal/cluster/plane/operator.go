@@ -122,20 +122,19 @@ func (p *Plane) keepOperator(ctx context.Context) error {
 	}
 	go p.watchAudit(ctx)
 	environment := []string{
-		"IMAGE=etcd", "OPERATOR_IMAGE=operator", "POD_NAME=etcd-operator", "OPENSHIFT_PROFILE=web",
+		"IMAGE=etcd", "OPERATOR_IMAGE=" + p.firstImage(), "POD_NAME=etcd-operator", "OPENSHIFT_PROFILE=web",
 		"OPERATOR_IMAGE_VERSION=" + payload.Version,
 		"OPERAND_IMAGE_VERSION=" + payload.Version,
 		"RELEASE_VERSION=" + payload.Version,
 	}
 	operator := &child{
-		name:    "operator",
-		program: p.options.Operator,
+		name: "operator",
 		arguments: []string{
 			"operator",
 			"--config=" + operatorConfigFile,
 			"--kubeconfig=" + operatorKubeconfigFile,
 			"--namespace=" + operatorNamespace,
-			"--record=" + filepath.Join(p.options.Work, "passes.jsonl"),
+			"--record=" + p.record(),
 		},
 	}
 	ended := make(chan error, 1)
@@ -145,6 +144,10 @@ func (p *Plane) keepOperator(ctx context.Context) error {
 			return fmt.Errorf("read the operator's variables: %w", err)
 		}
 		operator.environment = slices.Concat(environment, strings.Fields(string(other)))
+		operator.program = p.options.Operator
+		if lastValue(operator.environment, "OPERATOR_IMAGE") == releasedImage {
+			operator.program = filepath.Join(p.options.Release, operatorProgram)
+		}
 		return p.start(operator, func(err error) { ended <- err })
 	}
 	began := time.Now()
@@ -210,6 +213,8 @@ func (p *Plane) harmOperator(action string) error {
 	switch {
 	case p.options.Operator == "":
 		return errNoOperator
+	case p.options.OperatorPod:
+		return fmt.Errorf("the lab cannot %s an operator that is a pod: scale its Deployment, or inject a fault into its host", action)
 	case harm == nil:
 		return fmt.Errorf("unknown action %q on the operator", action)
 	case harm.Cuts && undone:

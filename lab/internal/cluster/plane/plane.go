@@ -94,6 +94,10 @@ type Options struct {
 	UserNamespace bool
 	// Operator is the operator's program, an absolute path; empty for none.
 	Operator string
+	// OperatorPod runs the Operator as the Deployment of its manifests, and not as a process beside the hosts.
+	OperatorPod bool
+	// Release is a directory with the binaries of an earlier release, which image `released` has. The cluster begins with it.
+	Release string
 	// PrivateEtcd keeps the API server's data out of the managed cluster.
 	PrivateEtcd bool
 	// Fsync makes etcd wait for the machine's disk.
@@ -259,6 +263,10 @@ func (p *Plane) Up(ctx context.Context) error {
 	if err := p.serveImages(); err != nil {
 		return err
 	}
+	record, err := p.shareRecord()
+	if err != nil {
+		return err
+	}
 	tls := certs.ClientTLS(etcdclient.TLSFiles{
 		Certificate: p.files.EtcdClient() + ".crt", Key: p.files.EtcdClient() + ".key", Authorities: p.files.EtcdAuthority(),
 	})
@@ -269,6 +277,8 @@ func (p *Plane) Up(ctx context.Context) error {
 		Reaper:        p.options.Reaper,
 		Folder:        filepath.Join(p.options.Work, "hosts"),
 		Programs:      p.options.Programs,
+		Record:        record,
+		Store:         p.imageStore(),
 		Registry:      p.registry(),
 		Networks:      p.networks(),
 		APIServer:     p.apiURL(),
@@ -319,7 +329,11 @@ func (p *Plane) Up(ctx context.Context) error {
 		}
 	}
 	if p.options.Operator != "" {
-		if err := p.keepOperator(ctx); err != nil {
+		start := p.keepOperator
+		if p.options.OperatorPod {
+			start = p.deployOperator
+		}
+		if err := start(ctx); err != nil {
 			return err
 		}
 	}
@@ -510,7 +524,7 @@ func (p *Plane) startAPIServer(ctx context.Context) error {
 	return p.start(&child{
 		name:        "kube-controller-manager",
 		program:     "kubernetes",
-		arguments:   apiserver.ControllerManagerArguments(p.files, p.controllerManagerKubeconfig(), p.apiServerFolder()),
+		arguments:   apiserver.ControllerManagerArguments(p.files, p.controllerManagerKubeconfig(), p.apiServerFolder(), p.options.OperatorPod),
 		environment: []string{"GOGC=50"},
 	}, p.fail)
 }

@@ -47,6 +47,9 @@ func (p *Plane) exchangeAPIServer(ctx context.Context) error {
 		arguments:   apiserver.Arguments(p.files, p.networks()[0].Addr(), port, p.services(), p.apiEtcd, p.apiServerFolder()),
 		environment: []string{"GOGC=200"},
 	}, make(chan error, 1)
+	if p.options.OperatorPod {
+		server.arguments = append(server.arguments, "--endpoint-reconciler-type=none")
+	}
 	starting, giveUp := context.WithCancelCause(ctx)
 	defer giveUp(nil)
 	if err := p.start(server, func(err error) { giveUp(err); ended <- err }); err != nil {

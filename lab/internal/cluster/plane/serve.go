@@ -93,7 +93,7 @@ func (p *Plane) exec(ctx context.Context, request control.Request, files []*os.F
 	}
 	bin := filepath.Join(p.options.Work, "bin")
 	environment := append(os.Environ(), request.Environment...)
-	environment = append(environment, p.environment(bin, pathOf(environment))...)
+	environment = append(environment, p.environment(bin, lastValue(environment, "PATH"))...)
 	program, err := find(request.Arguments[0], environment)
 	if err != nil {
 		return err
@@ -138,9 +138,9 @@ func (p *Plane) environment(bin, path string) []string {
 	}
 }
 
-func pathOf(environment []string) string {
+func lastValue(environment []string, name string) string {
 	for _, entry := range slices.Backward(environment) {
-		if value, found := strings.CutPrefix(entry, "PATH="); found {
+		if value, found := strings.CutPrefix(entry, name+"="); found {
 			return value
 		}
 	}

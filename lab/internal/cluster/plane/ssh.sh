@@ -8,9 +8,4 @@ shift
 if [[ $1 == sudo ]]; then
 	shift
 fi
-# Hosts share this machine's /usr, so the installer cannot put the scripts there.
-script=$(dirname "$(readlink "$(command -v oc-etcd)")")/../pkg/host/install/scripts/${1#/usr/local/bin/}
-if [[ -f $script ]]; then
-	set -- bash -c "$(<"$script")" "$@"
-fi
-exec nsenter -m -n -p -u -t "$kubelet" "${@:-bash}"
+exec nsenter -m -n -p -u -t "$kubelet" env PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "${@:-bash}"

@@ -75,6 +75,11 @@ func boot(config Config) (*host, error) {
 	if err := mount(config.Programs, filepath.Join(config.Root, programsDir), true); err != nil {
 		return nil, err
 	}
+	if config.Record != "" {
+		if err := mount(config.Record, filepath.Join(config.Root, Record), false); err != nil {
+			return nil, err
+		}
+	}
 	if err := enterRoot(config.Root); err != nil {
 		return nil, err
 	}
@@ -95,21 +100,26 @@ func boot(config Config) (*host, error) {
 		return nil, fmt.Errorf("configure the container runtime: %w", err)
 	}
 	reaper := process.NewReaper()
-	containerd := &service{name: "containerd", reaper: reaper, command: func() *exec.Cmd {
+	containerd := &daemon{name: "containerd", reaper: reaper, command: func() *exec.Cmd {
 		command := exec.Command(runtime.Find("containerd"), "--config="+containerdConfig)
 		command.Env = runtime.Environment()
 		return command
 	}}
 	host := &host{config: config}
-	host.kubelet = &service{name: "kubelet", reaper: reaper, command: host.kubeletCommand, after: RuntimeSocket, wake: make(chan struct{}, 1)}
+	host.kubelet = &daemon{name: "kubelet", reaper: reaper, command: host.kubeletCommand, after: RuntimeSocket, wake: make(chan struct{}, 1)}
 	go containerd.keep()
 	go host.kubelet.keep()
+	if config.Record != "" {
+		// The lab writes the first filter when Services are set up.
+		go (&daemon{name: "kube-proxy", reaper: reaper, command: runtime.proxyCommand, after: PacketFilter}).keep()
+		go runtime.followPacketFilter(reaper)
+	}
 	return host, nil
 }
 
 type host struct {
 	config  Config
-	kubelet *service
+	kubelet *daemon
 }
 
 func (h *host) obey(command Command) error {

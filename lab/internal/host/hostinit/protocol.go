@@ -33,8 +33,12 @@ const (
 	KubeletConfig = "/etc/kubernetes/kubelet-config.yaml"
 	Kubeconfig    = "/etc/kubernetes/kubeconfig"
 	ManifestsDir  = "/etc/kubernetes/manifests"
-	programsDir   = "/opt/lab"
-	kubeletDir    = "/var/lib/kubelet"
+	// PacketFilter has the nftables rules that enforce NetworkPolicies.
+	PacketFilter = "/etc/network-policies.nft"
+	// Record is where Config.Record is mounted.
+	Record      = "/var/log/operator-passes.jsonl"
+	programsDir = "/opt/lab"
+	kubeletDir  = "/var/lib/kubelet"
 )
 
 // Config is the first message to a host. It is sent when the host's interface
@@ -52,6 +56,9 @@ type Config struct {
 	Programs string
 	// Registry is the host and port from which images are pulled.
 	Registry string
+	// Record, if set, is the file on the machine in which the operator's pod records its passes. Such a host also runs
+	// kube-proxy, and loads PacketFilter.
+	Record string
 	// ProviderID is put into the Node.
 	ProviderID string
 	// Labels are put into the Node; the kubelet may not set all that exist.

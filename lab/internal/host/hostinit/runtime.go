@@ -43,7 +43,7 @@ func exists(path string) bool {
 // Check says which binaries are missing.
 func (r Runtime) Check() error {
 	var missing []string
-	for _, name := range []string{"containerd", "containerd-shim-runc-v2", "crun", "ptp", "host-local", "loopback", "nft"} {
+	for _, name := range []string{"containerd", "containerd-shim-runc-v2", "ctr", "crun", "ptp", "host-local", "loopback", "nft"} {
 		if r.Find(name) == "" {
 			missing = append(missing, name)
 		}

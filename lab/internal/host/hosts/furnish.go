@@ -45,6 +45,9 @@ func (h *Host) furnish(now time.Time) error {
 			return fmt.Errorf("make folder: %w", err)
 		}
 	}
+	if err := hostinit.CopyStore(h.settings.Store, filepath.Join(h.Root(), hostinit.StoreDir)); err != nil {
+		return fmt.Errorf("copy the images: %w", err)
+	}
 	return h.furnishKubelet(now)
 }
 

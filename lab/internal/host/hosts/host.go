@@ -128,7 +128,7 @@ func (h *Host) start() error {
 	command.ExtraFiles = []*os.File{theirs}
 	command.SysProcAttr = &syscall.SysProcAttr{
 		Cloneflags: unix.CLONE_NEWNET | unix.CLONE_NEWNS | unix.CLONE_NEWPID | unix.CLONE_NEWUTS | unix.CLONE_NEWIPC,
-		Setsid:     true,
+		Setpgid:    true,
 	}
 	if h.process, err = h.settings.Reaper.Start(command); err != nil {
 		return err
@@ -155,6 +155,7 @@ func (h *Host) start() error {
 		Gateways:   gateways,
 		Root:       h.Root(),
 		Programs:   h.settings.Programs,
+		Record:     h.settings.Record,
 		Registry:   h.settings.Registry,
 		ProviderID: h.ProviderID(),
 		Labels:     map[string]string{"topology.kubernetes.io/zone": h.Zone},

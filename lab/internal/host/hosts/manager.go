@@ -45,8 +45,10 @@ type Settings struct {
 	Folder string
 	// Programs is the folder with the lab's programs.
 	Programs string
-	// Registry is the host and port from which images are pulled.
-	Registry string
+	// Registry is the host and port from which images are pulled. Store has their layers, which each new host gets.
+	Registry, Store string
+	// Record is set if the operator is a pod: see hostinit.Config.
+	Record string
 	// Networks are the bridge's addresses and masks, of one family each. Members use
 	// the first.
 	Networks []netip.Prefix

@@ -26,7 +26,7 @@ const ProbeSubcommand = "probe"
 const (
 	baseMemory     = 700 << 20
 	memoryPerHost  = 400 << 20
-	diskPerHost    = 800 << 20
+	diskPerHost    = 500 << 20
 	bytesPerMegaby = 1 << 20
 )
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"time"
 
@@ -32,6 +33,10 @@ func (p *Player) operator(ctx, background context.Context, act string) error {
 	pid, err := p.findOperator(0)
 	if err != nil && signal != 0 {
 		return err
+	}
+	if p.scenario.OperatorPod && harm.Undo == "" {
+		// recordUsage records that it is down.
+		return unix.Kill(pid, signal)
 	}
 	if !undone {
 		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.OperatorDown})
@@ -98,11 +103,18 @@ func (p *Player) findOperator(other int) (int, error) {
 	if err != nil {
 		return 0, fmt.Errorf("list processes: %w", err)
 	}
-	want := []byte(p.config.Operator + "\x00operator\x00")
+	const name = "cluster-etcd-operator"
+	programs := []string{p.config.Operator}
+	if p.scenario.OperatorPod {
+		programs = []string{name}
+	} else if p.config.Release != "" {
+		programs = append(programs, filepath.Join(p.config.Release, name))
+	}
 	for _, path := range lines {
 		// A process that has ended has no line.
 		line, err := os.ReadFile(path)
-		if err != nil || !bytes.HasPrefix(line, want) {
+		program, _, found := bytes.Cut(line, []byte("\x00operator\x00"))
+		if err != nil || !found || !slices.Contains(programs, string(program)) {
 			continue
 		}
 		pid, err := strconv.Atoi(filepath.Base(filepath.Dir(path)))

@@ -54,6 +54,8 @@ type Config struct {
 	// Operator is the operator's program, an absolute path; empty for none.
 	Operator    string
 	PrivateEtcd bool
+	// Release is the directory with an earlier release of the operator, or empty.
+	Release string
 	// EtcdVersion is another version than that of the parts, or empty.
 	EtcdVersion string
 	// Manifests is the folder with those of the operator.

@@ -221,18 +221,22 @@ func (p *Player) run(ctx context.Context, action *scenario.Run) error {
 	within := action.Within.Or(runDeadline)
 	ctx, cancel := context.WithTimeoutCause(ctx, within, fmt.Errorf("did not succeed within %s", within))
 	defer cancel()
-	for {
+	for last := error(nil); ; {
 		command := exec.CommandContext(ctx, action.Command[0], action.Command[1:]...)
 		command.Env = append(os.Environ(), "ETCDCTL_ENDPOINTS="+p.endpoints())
 		output, err := command.CombinedOutput()
 		if err == nil {
 			return nil
 		}
+		// An attempt that the deadline cut short says less than the one before.
+		if ctx.Err() == nil || last == nil {
+			last = fmt.Errorf("%w: %s", err, strings.TrimSpace(string(output)))
+		}
 		if ctx.Err() == nil {
 			p.pass(ctx, 500*time.Millisecond)
 		}
 		if ctx.Err() != nil {
-			return fmt.Errorf("%w: %w: %s", context.Cause(ctx), err, strings.TrimSpace(string(output)))
+			return fmt.Errorf("%w: %w", context.Cause(ctx), last)
 		}
 	}
 }

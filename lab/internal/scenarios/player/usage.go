@@ -19,7 +19,7 @@ const clockTick = 10 * time.Millisecond
 
 // recordUsage records what the operator's process uses, until ctx ends.
 func (p *Player) recordUsage(ctx context.Context) {
-	pid := 0
+	pid, down := 0, false
 	for ctx.Err() == nil {
 		usage, err := readUsage(pid)
 		if err != nil {
@@ -27,6 +27,14 @@ func (p *Player) recordUsage(ctx context.Context) {
 			if pid, err = p.findOperator(0); err == nil {
 				usage, err = readUsage(pid)
 			}
+		}
+		// An operator that is a pod goes down with its host, or in a drain.
+		if p.scenario.OperatorPod && down != (err != nil) {
+			interval := history.Interval{To: p.writer.Now(), What: history.OperatorDown}
+			if down = !down; down {
+				interval.From, interval.To = interval.To, 0
+			}
+			p.writer.Interval(interval)
 		}
 		if err == nil {
 			usage.At = p.writer.Now()

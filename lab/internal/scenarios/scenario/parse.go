@@ -328,6 +328,10 @@ func (s *Scenario) check(root *yaml.Node) error {
 		return at(root, "delayed", "the bootstrap host becomes one of several hosts that people provide: set bootstrap and user-provisioned, and 3 or 5 control-planes")
 	case s.FormerOperator && (s.Bootstrap || s.ByHand || s.PrivateEtcd || s.CertificatesLive > 0 || len(s.IPFamilies) > 0):
 		return at(root, "former-operator", "the operator takes over a cluster that runs: leave out bootstrap, by-hand, private-etcd, certificates-live and ip-families")
+	case s.OperatorPod && (s.ByHand || s.Bootstrap || s.FormerOperator || s.CertificatesLive > 0 || len(s.IPFamilies) > 0):
+		return at(root, "operator-pod", "operator-pod cannot be combined with by-hand, bootstrap, former-operator, certificates-live or ip-families")
+	case s.Release != "" && (!s.Bootstrap || strings.Trim(s.Release, "0123456789abcdef") != ""):
+		return at(root, "release", "release must be the hash of a commit, and needs `bootstrap: true`")
 	case len(s.Steps) == 0:
 		return at(root, "steps", "there are no steps")
 	case s.Load.Clients < 0 || s.Load.Writes < 0 || (s.Load.Clients == 0) != (s.Load.Writes == 0):

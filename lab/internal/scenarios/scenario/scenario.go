@@ -47,6 +47,12 @@ type Scenario struct {
 	// stopped until a step starts it. In any scenario, command `former-operator come-back IMAGE`
 	// plays the way back.
 	FormerOperator bool `yaml:"former-operator"`
+	// OperatorPod runs the operator as the Deployment of its manifests, with Services and NetworkPolicies. Its faults are then
+	// those of its host, and the step `operator` can only send signals.
+	OperatorPod bool `yaml:"operator-pod"`
+	// Release is a commit of this repository whose operator installs the cluster. It is image `released`; writing
+	// OPERATOR_IMAGE=operator into operator.environment upgrades to the present build.
+	Release string `yaml:"release"`
 	// ByHand runs no operator: the steps do its part.
 	ByHand bool `yaml:"by-hand"`
 	// Victims are names for control-plane hosts that the seed chooses, all

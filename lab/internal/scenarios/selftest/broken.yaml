@@ -721,3 +721,25 @@
   - function: pkg/decide/rollout.draft.overridesHold
     begin: return false
   breaks: wait until not machine
+- scenario: operator-loses-its-node
+  rule: R4.4
+  about: the hook of a deleting Machine is removed while it hosts a member
+  changes: *hosts-nobody
+  breaks: a deleting Machine keeps the hook while it hosts a member [I8 R4.4]
+- scenario: test-extension
+  rule: R7.2
+  about: the budget allows the eviction of every guard
+  changes:
+  - function: pkg/decide/guard.draft.minAvailable
+    begin: return 0
+  breaks: the budget never allows an eviction that quorum cannot bear [I10 R7.2]
+- scenario: release-to-release
+  rule: R17.3
+  about: nobody joins a cluster of one
+  changes:
+  - function: pkg/decide/membership.draft.considerAdds
+    begin: |
+      if len(p.SortedMembers) == 1 {
+        return
+      }
+  breaks: wait until healthyVoters == 3 and revision > 100

@@ -32,7 +32,7 @@ steps:
     - sh
     - -c
     - |
-      kubectl get secrets,configmaps -A -o go-template='{{range .items}}{{.kind}} {{.metadata.namespace}}/{{.metadata.name}} {{with .data}}{{with index . "tls.crt"}}{{.}}{{end}}{{end}}{{"\n"}}{{end}}' | sort | comm -23 before - > gone && ! grep . gone
+      kubectl get secrets,configmaps -A -o go-template='{{range .items}}{{.kind}} {{.metadata.namespace}}/{{.metadata.name}} {{with .data}}{{with index . "tls.crt"}}{{.}}{{end}}{{end}}{{"\n"}}{{end}}' > after && sort after | comm -23 before - > gone && ! grep . gone
     within: 10s
 # What the other operator said last is no longer said, and no host has the keys of another one's member.
 - run:
@@ -58,7 +58,9 @@ steps:
 - wait:
     until: all(revisions, .current == 10 and .target == 0) and healthyVoters == 3
     within: 6m
-- run: {command: [sh, -c, '! kubectl get pods -n openshift-etcd -l app=guard -o yaml | grep "image: former-operator"'], within: 3m}
+- run:
+    command: [sh, -c, 'kubectl get pods -n openshift-etcd -l app=guard -o yaml > guards && grep -q "image: operator" guards && ! grep former-operator guards']
+    within: 3m
 finally:
 - revision == 10 and budget.disruptionsAllowed == 1
 - operator("Progressing").status == "False" and operator("Degraded").status == "False"

@@ -5,7 +5,6 @@ import (
 	"os"
 	"os/exec"
 	"sync"
-	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -13,15 +12,15 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/process"
 )
 
-// restartDelay keeps a service that fails at once from spinning.
+// restartDelay keeps a daemon that fails at once from spinning.
 const restartDelay = time.Second
 
-// service is a daemon of a host that is started again when it exits.
-type service struct {
+// daemon is a process of a host that is started again when it exits.
+type daemon struct {
 	name    string
 	reaper  *process.Reaper
 	command func() *exec.Cmd
-	// after, if set, is a socket that must exist before the daemon starts.
+	// after, if set, is a file that must exist before the daemon starts.
 	after string
 	wake  chan struct{}
 
@@ -31,7 +30,7 @@ type service struct {
 }
 
 // want stops the daemon and keeps it from starting, or undoes that.
-func (s *service) want(wanted bool) error {
+func (s *daemon) want(wanted bool) error {
 	s.mu.Lock()
 	s.stopped = !wanted
 	running := s.running
@@ -50,9 +49,9 @@ func (s *service) want(wanted bool) error {
 	return nil
 }
 
-func (s *service) keep() {
-	for s.after != "" && !exists(s.after) {
-		time.Sleep(20 * time.Millisecond)
+func (s *daemon) keep() {
+	if s.after != "" {
+		awaitFile(s.after, nil)
 	}
 	for {
 		if started, err := s.start(); err != nil {
@@ -67,8 +66,19 @@ func (s *service) keep() {
 	}
 }
 
+// awaitFile returns when a file exists, or giveUp is closed.
+func awaitFile(path string, giveUp <-chan struct{}) {
+	for !exists(path) {
+		select {
+		case <-giveUp:
+			return
+		case <-time.After(50 * time.Millisecond):
+		}
+	}
+}
+
 // start returns nil while the daemon is not wanted.
-func (s *service) start() (*process.Process, error) {
+func (s *daemon) start() (*process.Process, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.stopped {
@@ -81,7 +91,6 @@ func (s *service) start() (*process.Process, error) {
 	defer log.Close()
 	command := s.command()
 	command.Stdout, command.Stderr = log, log
-	command.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	s.running, err = s.reaper.Start(command)
 	return s.running, err
 }

@@ -1,0 +1,128 @@
+package plane
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/yaml"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/payload"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
+)
+
+const operatorDeployment = "etcd-operator"
+
+// record is the file in which the operator records its passes.
+func (p *Plane) record() string { return filepath.Join(p.options.Work, "passes.jsonl") }
+
+// shareRecord creates the record, which hosts mount. Any user may write it: the operator's pod is not root.
+func (p *Plane) shareRecord() (string, error) {
+	if !p.options.OperatorPod {
+		return "", nil
+	}
+	return p.record(), errors.Join(os.WriteFile(p.record(), nil, 0o600), os.Chmod(p.record(), 0o666))
+}
+
+// deployOperator runs the operator as the Deployment of its manifests, with what that needs in a cluster.
+func (p *Plane) deployOperator(ctx context.Context) error {
+	deployment, err := readDeployment(filepath.Join(p.options.Programs, "manifests"))
+	if err != nil {
+		return err
+	}
+	if err := p.addRecord(ctx, &deployment.Spec.Template.Spec); err != nil {
+		return err
+	}
+	if err := p.startPodNetwork(ctx); err != nil {
+		return err
+	}
+	scheduler := []string{"kube-scheduler", "--kubeconfig=" + p.kubeconfig(), "--leader-elect=false", "--secure-port=0"}
+	if err := p.start(&child{name: "kube-scheduler", program: "kubernetes", arguments: scheduler}, p.fail); err != nil {
+		return err
+	}
+	if err := p.startVersionOperator(ctx); err != nil {
+		return err
+	}
+	if _, err := p.client.AppsV1().Deployments(operatorNamespace).Create(ctx, deployment, metav1.CreateOptions{FieldManager: "lab"}); err != nil {
+		return fmt.Errorf("create the operator's Deployment: %w", err)
+	}
+	go p.watchAudit(ctx)
+	followed := map[string]bool{}
+	go keep(ctx, "the operator's log", keepInterval, func(ctx context.Context) error { return p.followOperatorLogs(ctx, followed) })
+	return nil
+}
+
+// readDeployment fills in images and versions as a release does. It drops the pod's user namespace, which containerd 1.6
+// cannot make.
+func readDeployment(manifests string) (*appsv1.Deployment, error) {
+	text, err := os.ReadFile(filepath.Join(manifests, "0000_20_etcd-operator_06_deployment.yaml"))
+	if err != nil {
+		return nil, fmt.Errorf("read the operator's Deployment: %w", err)
+	}
+	const placeholder = "0.0.1-snapshot"
+	filled := strings.NewReplacer("etcd-operator:"+placeholder, "operator", "etcd:"+placeholder, "etcd", placeholder, payload.Version).Replace(string(text))
+	var deployment appsv1.Deployment
+	if err := yaml.UnmarshalStrict([]byte(filled), &deployment); err != nil {
+		return nil, fmt.Errorf("read the operator's Deployment: %w", err)
+	}
+	deployment.Spec.Template.Spec.HostUsers = nil
+	return &deployment, nil
+}
+
+// addRecord has the operator record its passes for the verdict. Pod security admission forbids the volume for that, so it is
+// asked about the pod without the volume, and then relaxed.
+func (p *Plane) addRecord(ctx context.Context, pod *corev1.PodSpec) error {
+	plain := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: operatorDeployment}, Spec: *pod}
+	if _, err := p.client.CoreV1().Pods(operatorNamespace).Create(ctx, plain, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}}); err != nil {
+		return fmt.Errorf("the operator's pod is not admitted: %w", err)
+	}
+	relaxed := []byte(`{"metadata":{"labels":{"pod-security.kubernetes.io/enforce":"privileged","pod-security.kubernetes.io/warn":"privileged"}}}`)
+	if _, err := p.client.CoreV1().Namespaces().Patch(ctx, operatorNamespace, types.MergePatchType, relaxed, metav1.PatchOptions{}); err != nil {
+		return fmt.Errorf("relax pod security: %w", err)
+	}
+	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "record", VolumeSource: corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: hostinit.Record}}})
+	container := &pod.Containers[0]
+	container.VolumeMounts = append(container.VolumeMounts, corev1.VolumeMount{Name: "record", MountPath: hostinit.Record})
+	container.Args = append(container.Args, "--record="+hostinit.Record)
+	return nil
+}
+
+// followOperatorLogs appends the log of each container of the operator to one file, which outlasts the hosts.
+func (p *Plane) followOperatorLogs(ctx context.Context, followed map[string]bool) error {
+	pods := p.client.CoreV1().Pods(operatorNamespace)
+	list, err := pods.List(ctx, metav1.ListOptions{ResourceVersion: "0"})
+	if err != nil {
+		return err
+	}
+	for _, pod := range list.Items {
+		i := slices.IndexFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool { return s.ContainerID != "" && !followed[s.ContainerID] })
+		if i < 0 {
+			continue
+		}
+		stream, err := pods.GetLogs(pod.Name, &corev1.PodLogOptions{Follow: true}).Stream(ctx)
+		if err != nil {
+			return err
+		}
+		log, err := os.OpenFile(p.logPath("operator"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o640)
+		if err != nil {
+			return errors.Join(err, stream.Close())
+		}
+		followed[pod.Status.ContainerStatuses[i].ContainerID] = true
+		go func() {
+			defer log.Close()
+			defer stream.Close()
+			// The stream breaks when its host dies.
+			_, _ = io.Copy(log, stream)
+		}()
+	}
+	return nil
+}

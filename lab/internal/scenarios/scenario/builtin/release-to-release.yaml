@@ -1,0 +1,53 @@
+name: release-to-release
+about: The first release installs a cluster and takes a backup. The present build upgrades it under load and restores that backup, and then the first release comes back.
+control-planes: 3
+bootstrap: true
+release: 75dd7b18
+load: {clients: 6, writes: 200}
+min-voters: 1
+deadline: 30m
+steps:
+- wait:
+    until: not hostsMember("etcd-bootstrap") and healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
+    within: 5m
+- run: {command: [kubectl, create, configmap, before-the-backup]}
+- run:
+    command: [lab-ssh, master-0, /etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member, backup, /var/lib/for-later]
+    within: 1m
+- run: {command: [kubectl, create, configmap, after-the-backup]}
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      cat >hosts-have <<'END'
+      for host in hosts/master-*; do
+        cmp "$$host/root/etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member" "$$(dirname "$$(readlink bin/etcdctl)")/$$1" || exit
+      done
+      END
+      bash hosts-have release-75dd7b18/etcd-member
+- assert: {name: one member is away at a time in the upgrade, that: healthyVoters >= 2}
+- run: {command: [sh, -c, 'echo OPERATOR_IMAGE=operator > operator.environment']}
+- operator: {do: restart}
+- wait: {until: 'revision > 1 and healthyVoters == 3 and all(revisions, .current == revision and .target == 0)', within: 6m}
+- run: {command: [bash, hosts-have, etcd-member], within: 2m}
+- release: {name: one member is away at a time in the upgrade}
+- run:
+    command: [lab-ssh, master-0, /usr/local/bin/cluster-restore.sh, /var/lib/for-later]
+    within: 5m
+- wait: {until: 'healthyVoters == 3 and revision > 100 and all(revisions, .current == revision and .target == 0)', within: 10m}
+- run:
+    command: [sh, -c, 'kubectl get configmaps > restored && grep before-the-backup restored && ! grep after-the-backup restored']
+- assert: {name: one member is away at a time in the rollback, that: healthyVoters >= 2}
+- run: {command: [sh, -c, 'kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision} > revision && rm operator.environment']}
+- operator: {do: restart}
+- run:
+    command: [sh, -c, 'test "$$(kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision})" -gt "$$(cat revision)"']
+    within: 2m
+- run: {command: [bash, hosts-have, release-75dd7b18/etcd-member], within: 6m}
+- sleep: {for: 10s}
+- wait:
+    until: healthyVoters == 3 and all(revisions, .current == revision and .target == 0) and operator("Progressing").status == "False"
+    within: 6m
+finally:
+- operator("Degraded").status == "False"
