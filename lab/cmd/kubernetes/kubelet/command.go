@@ -15,6 +15,7 @@ import (
 	kubeletconfig "k8s.io/kubernetes/pkg/kubelet/apis/config"
 	kubeletvalidation "k8s.io/kubernetes/pkg/kubelet/apis/config/validation"
 	"k8s.io/kubernetes/pkg/kubelet/cm"
+	"k8s.io/kubernetes/pkg/kubelet/eviction"
 	"k8s.io/kubernetes/pkg/kubelet/kubeletconfig/configfiles"
 	"k8s.io/kubernetes/pkg/util/filesystem"
 	"k8s.io/kubernetes/pkg/util/oom"
@@ -49,6 +50,10 @@ func run(flags *options.KubeletFlags) error {
 	config, err := loader.Load(ctx)
 	if err != nil {
 		return fmt.Errorf("load configuration %s: %w", flags.KubeletConfigFile, err)
+	}
+	// The kubelet's own command sets this default, not the loader.
+	if config.EvictionHard == nil {
+		config.EvictionHard = eviction.DefaultEvictionHard
 	}
 	if err := configure(config); err != nil {
 		return err

@@ -14,7 +14,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -417,15 +416,15 @@ func TestAPartThatCrashesEndsTheLabAndIsNamed(t *testing.T) {
 	}
 }
 
-// nobody is a user that owns nothing.
-const nobody = 65534
-
 func TestAnOrdinaryUserCanRunALab(t *testing.T) {
 	if testing.Short() {
 		t.Skip("brings up a control plane, which -short is there to avoid")
 	}
 	if os.Geteuid() != 0 {
 		t.Skip("not root: the other tests run as an ordinary user already")
+	}
+	if _, err := exec.LookPath("newuidmap"); err != nil {
+		t.Skip("an ordinary user needs the uidmap package")
 	}
 	// A folder of programs beside the command, since nobody has no Go to build with.
 	folder, err := os.MkdirTemp("", "etcdlab-nobody-")
@@ -437,22 +436,30 @@ func TestAnOrdinaryUserCanRunALab(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.CopyFS(filepath.Join(folder, "lab"), os.DirFS(parts.Folder(repository))); err != nil {
-		t.Fatal(err)
-	}
 	copied := filepath.Join(folder, "etcdlab")
-	if output, err := exec.Command("cp", program, copied).CombinedOutput(); err != nil {
+	if output, err := exec.Command("cp", "-a", program, parts.Folder(repository), folder).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, output)
 	}
 	if err := os.Chmod(folder, 0o777); err != nil {
 		t.Fatal(err)
 	}
+	// The user gets subordinate IDs in a mount namespace, so that the machine's files stay as they are.
+	ids := filepath.Join(folder, "ids")
+	const script = `mount --bind "$0" /etc/subuid && mount --bind "$0" /etc/subgid && exec setpriv --reuid=65534 --regid=65534 --clear-groups "$@"`
 	as := func(arguments ...string) *exec.Cmd {
-		command := exec.Command(copied, arguments...)
+		command := exec.Command("unshare", append([]string{"--mount", "sh", "-c", script, ids, copied}, arguments...)...)
 		command.Dir = "/"
 		command.Env = []string{"PATH=" + os.Getenv("PATH"), "TMPDIR=" + folder, control.InstanceVariable + "=" + os.Getenv(control.InstanceVariable)}
-		command.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: nobody, Gid: nobody}}
 		return command
+	}
+	if err := os.WriteFile(ids, nil, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if text, err := as("up").CombinedOutput(); err == nil || !strings.Contains(string(text), "usermod --add-subuids") {
+		t.Errorf("without subordinate IDs: %v: %s", err, text)
+	}
+	if err := os.WriteFile(ids, []byte("65534:2000000:65536\n"), 0o644); err != nil {
+		t.Fatal(err)
 	}
 	log := filepath.Join(folder, "output")
 	output, err := os.Create(log)
@@ -482,6 +489,10 @@ func TestAnOrdinaryUserCanRunALab(t *testing.T) {
 		}
 		text, _ := as("exec", "--", "kubectl", "get", "nodes").CombinedOutput()
 		return strings.Contains(string(text), "master-0   Ready"), string(text)
+	})
+	eventually(t, "a pod runs under another ID", func() (bool, string) {
+		text, err := as(append([]string{"exec", "--"}, confinedPod...)...).CombinedOutput()
+		return err == nil, string(text)
 	})
 	if _, stderr, code := etcdlab("status"); code != 1 || !strings.Contains(stderr, "no lab is running") {
 		t.Errorf("another user sees: exit status %d, %q", code, stderr)

@@ -32,6 +32,9 @@ type child struct {
 	program     string
 	arguments   []string
 	environment []string
+	// ownSession: Linux may share the cores equally between sessions. Most daemons stay in one, so that together they cannot
+	// starve etcd, the load and the API server.
+	ownSession bool
 
 	process *process.Process
 }
@@ -52,9 +55,7 @@ func (p *Plane) start(c *child, crashed func(error)) error {
 	command.Env = append(append(os.Environ(), "TMPDIR="+p.temporary()), c.environment...)
 	command.Dir = p.options.Work
 	command.Stdout, command.Stderr = log, log
-	// Linux may share the cores equally between sessions. All daemons stay in one, so that together they cannot
-	// starve etcd and the load, which have sessions of their own.
-	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	command.SysProcAttr = &syscall.SysProcAttr{Setsid: c.ownSession, Setpgid: !c.ownSession}
 	started, err := p.options.Reaper.Start(command)
 	if err != nil {
 		return err

@@ -14,6 +14,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/apiserver"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/policies"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hosts"
 )
 
 // startPodNetwork gives the hosts' kube-proxy its rights and the API server's Service its endpoint, and enforces NetworkPolicies.
@@ -53,7 +54,7 @@ func (p *Plane) enforcePolicies(ctx context.Context) error {
 	for _, host := range p.manager().List() {
 		err = errors.Join(err, host.OnDisk(func(root string) error { return replace(filepath.Join(root, hostinit.PacketFilter), rules) }))
 	}
-	if errors.Is(err, os.ErrNotExist) {
+	if errors.Is(err, os.ErrNotExist) || errors.Is(err, hosts.ErrUnknownHost) {
 		// A host is being made or deleted.
 		return nil
 	}

@@ -46,6 +46,7 @@ func (p *Plane) exchangeAPIServer(ctx context.Context) error {
 		program:     "kubernetes",
 		arguments:   apiserver.Arguments(p.files, p.networks()[0].Addr(), port, p.services(), p.apiEtcd, p.apiServerFolder()),
 		environment: []string{"GOGC=200"},
+		ownSession:  true,
 	}, make(chan error, 1)
 	if p.options.OperatorPod {
 		server.arguments = append(server.arguments, "--endpoint-reconciler-type=none")

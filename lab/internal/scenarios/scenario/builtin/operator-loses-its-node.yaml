@@ -6,7 +6,7 @@ load: {clients: 6, writes: 200}
 max-write-gap: 15s
 min-voters: 2
 gone: [master-0, master-1]
-deadline: 16m
+deadline: 20m
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
@@ -66,8 +66,8 @@ steps:
 - create: {machine: master-4, like: master-1}
 - wait: {until: learners == 1, within: 2m}
 - destroy: {host: master-1}
-# The pod tolerates a lost node for two minutes, and its lease lasts about as long.
-- wait: {until: 'not hostsMember("master-1") and healthyVoters == 3', within: 6m}
+# The pod tolerates a lost node for two minutes. Then the next one must see the lease unchanged for over two more.
+- wait: {until: 'not hostsMember("master-1") and healthyVoters == 3', within: 9m}
 # What a cloud's node controller does when an instance is gone.
 - run: {command: [kubectl, delete, node, master-1, --ignore-not-found]}
 - wait: {until: 'not machine("master-1").exists', within: 2m}
