@@ -5,6 +5,6 @@
 // started from the same file share its pages, and the file is linked once.
 //
 // The first argument, or the name the file is called by, says which program it
-// is: kube-apiserver, kube-controller-manager, kubelet or kubectl. The rest is
-// that program's own command line.
+// is: kube-apiserver, kube-controller-manager, kube-scheduler, kube-proxy,
+// kubelet or kubectl. The rest is that program's own command line.
 package main

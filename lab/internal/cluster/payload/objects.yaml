@@ -172,3 +172,26 @@ data:
     platform:
       external:
         platformName: lab
+---
+# containerd 1.6 cannot give a pod a user namespace. The operator's pod and the stock operator's guards ask for one.
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata:
+  name: no-user-namespaces
+spec:
+  reinvocationPolicy: Never
+  matchConstraints:
+    resourceRules:
+    - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}
+  matchConditions:
+  - {name: asks-for-one, expression: has(object.spec.hostUsers)}
+  mutations:
+  - patchType: JSONPatch
+    jsonPatch: {expression: '[JSONPatch{op: "remove", path: "/spec/hostUsers"}]'}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata:
+  name: no-user-namespaces
+spec:
+  policyName: no-user-namespaces

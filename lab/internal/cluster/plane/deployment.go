@@ -61,8 +61,7 @@ func (p *Plane) deployOperator(ctx context.Context) error {
 	return nil
 }
 
-// readDeployment fills in images and versions as a release does. It drops the pod's user namespace, which containerd 1.6
-// cannot make.
+// readDeployment fills in images and versions as a release does.
 func readDeployment(manifests string) (*appsv1.Deployment, error) {
 	text, err := os.ReadFile(filepath.Join(manifests, "0000_20_etcd-operator_06_deployment.yaml"))
 	if err != nil {
@@ -74,7 +73,6 @@ func readDeployment(manifests string) (*appsv1.Deployment, error) {
 	if err := yaml.UnmarshalStrict([]byte(filled), &deployment); err != nil {
 		return nil, fmt.Errorf("read the operator's Deployment: %w", err)
 	}
-	deployment.Spec.Template.Spec.HostUsers = nil
 	return &deployment, nil
 }
 

@@ -20,8 +20,7 @@ steps:
       PATH=$$tools:$$tools/../..:\$$PATH
       oc() { if [[ \$$1 == etcd ]]; then oc-etcd "\$${@:2}"; else kubectl "\$$@"; fi; }
       on() { nsenter -m -n -p -t "\$$(pgrep -f "[h]ostname-override=\$$1 ")" "\$${@:2}"; }
-      # The lab's hosts have no writable /usr/local/bin.
-      script() { on \$$1 bash -c "\$$(<$$tools/../../../pkg/host/install/scripts/\$$2)" "\$${@:2}"; }
+      script() { on \$$1 /usr/local/bin/\$$2 "\$${@:3}"; }
       END
       mkdir -p s3
       echo '{"identities": [
