@@ -64,7 +64,7 @@ update: ## Rewrite what verify compares: formatting, go.mod, vendor/, generated 
 	@GO=$(GO) hack/update.sh
 
 .PHONY: test
-test: test-unit test-race test-model test-integration test-lab ## Run all tests but the long ones
+test: test-unit test-lab test-race test-model test-integration ## Run all tests but the long ones
 
 # The enumeration and the model print what they covered; that is part of the
 # result, so it is neither cached nor hidden. The import rules read more than

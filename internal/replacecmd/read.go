@@ -91,7 +91,7 @@ func (r *run) operatorIsAway(ctx context.Context, o *observe.Objects) string {
 			"`oc patch etcd cluster --type merge -p '{\"spec\":{\"managementState\":\"Managed\"}}'`"
 	}
 	if err := r.cluster.Get(ctx, leasePath, &lease); err != nil {
-		return "it is not known whether the operator runs: " + err.Error()
+		return "it is not known whether the operator runs; see `oc get pods -n openshift-etcd-operator`: " + err.Error()
 	}
 	if lease.Spec.RenewTime == nil || time.Since(lease.Spec.RenewTime.Time) > leaseTimeout {
 		return "the operator does not run; see `oc get pods -n openshift-etcd-operator`"

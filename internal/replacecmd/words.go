@@ -40,7 +40,7 @@ func (now *reading) plan(name string) []string {
 	add(deletes && now.New != "" && !now.Dead, "Wait until Machine %s has a healthy etcd member.", now.New)
 	add(deletes, "Delete Machine %s.", old)
 	add(now.set, "The ControlPlaneMachineSet creates a Machine from its template.")
-	add(now.Dead, "The operator removes the old member, which is down, and then adds the new one.")
+	add(now.Dead, "The old node has no healthy voter. The operator removes its member, if it has one, and then adds the new one.")
 	add(!now.Dead, "The operator removes the old member once the new one votes.")
 	add(true, "The Machine API drains the old node and destroys its host.")
 	return append([]string{fmt.Sprintf("Plan for %s (%d of %d voters are healthy):", name, now.view.HealthyVoters, now.view.Voters)}, steps...)

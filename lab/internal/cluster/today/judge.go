@@ -57,7 +57,8 @@ func wouldIssue(from io.Reader, nodes []node, now time.Time) ([]string, error) {
 	}
 	var found []string
 	say := func(format string, arguments ...any) { found = append(found, fmt.Sprintf(format, arguments...)) }
-	for _, name := range []string{"etcd-pod", "etcd-endpoints", "etcd-all-bundles"} {
+	// It writes etcd-pod itself, which a rollback deletes first.
+	for _, name := range []string{"etcd-endpoints", "etcd-all-bundles"} {
 		if len(s["ConfigMap/"+name].Data) == 0 {
 			say("ConfigMap %s is missing or empty: it could make no revision", name)
 		}

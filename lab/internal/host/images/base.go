@@ -10,7 +10,7 @@ import (
 
 // tools are the commands of the base image. OpenShift's base image has all of them, and many more.
 var tools = strings.Fields(`bash basename cat chmod cp cut date dirname echo env false grep head id ionice ln ls mkdir
-	mktemp mv nice rm sed sleep sort stat tail test timeout touch tr true wc`)
+	mktemp mv nice rm sed sleep sort stat tail tar test timeout touch tr true wc`)
 
 var library = regexp.MustCompile(`(?m)(/\S+) \(0x`)
 

@@ -50,6 +50,7 @@ steps:
     until: revision == 8 and operator("Progressing").status == "False" and operator("Degraded").status == "False"
     within: 2m
 - operator: {do: stop}
+- delete: {object: {apiVersion: v1, kind: ConfigMap, namespace: openshift-etcd, name: etcd-pod}}
 - run: {command: [sh, -c, 'former-operator come-back etcd >> log/former-operator.log 2>&1'], within: 12m}
 # It made one revision, and none of our pod before it.
 - expect: {that: revision == 9}
