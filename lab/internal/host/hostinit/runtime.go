@@ -96,7 +96,7 @@ func (r Runtime) configure(config Config) error {
 	}
 	for path, content := range map[string]string{
 		containerdConfig: fmt.Sprintf(containerdSettings, RuntimeSocket, SandboxImage+":1", filepath.Dir(r.Find("ptp"))),
-		"/etc/containerd/certs.d/_default/hosts.toml": fmt.Sprintf("server = %q\n[host.%[1]q]\n", "http://"+config.Registry),
+		"/etc/containerd/certs.d/_default/hosts.toml": fmt.Sprintf("server = %q\n[host]\n", "http://"+config.Registry),
 		"/etc/containerd/crun":                        "#!/bin/sh\nexec crun --cgroup-manager=disabled \"$@\"\n",
 		"/etc/cni/net.d/pods.conflist":                string(pods),
 	} {
