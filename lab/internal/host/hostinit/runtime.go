@@ -68,8 +68,10 @@ func (r Runtime) Environment() []string {
 
 const containerdConfig = "/etc/containerd/config.toml"
 
-// containerdSettings leave cgroups, AppArmor and OOM scores alone: they belong to the machine.
+// containerdSettings leave cgroups, AppArmor and OOM scores alone: they belong to the machine. The aufs plugin would load
+// a kernel module.
 const containerdSettings = `version = 2
+disabled_plugins = ["io.containerd.snapshotter.v1.aufs"]
 [grpc]
 address = %q
 [plugins."io.containerd.grpc.v1.cri"]

@@ -17,11 +17,11 @@ import (
 // StoreDir is where a host's containerd keeps its images.
 const StoreDir = "/var/lib/containerd"
 
-// The opt plugin would write to the machine's /opt.
+// The opt plugin would write to the machine's /opt, and the aufs plugin load a kernel module.
 const storeSettings = `version = 2
 root = %q
 state = "/run/containerd"
-disabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.internal.v1.opt"]
+disabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.internal.v1.opt", "io.containerd.snapshotter.v1.aufs"]
 `
 
 // FillStore pulls images into a directory that CopyStore gives to hosts. A host then still pulls each image, but has its layers
