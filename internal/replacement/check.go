@@ -57,7 +57,8 @@ func objection(v *facts.View, old *facts.Machine) string {
 		if hosting, _ := v.Hosting(old); hosting.Fails() && v.Node(old.NodeRef).Lost() {
 			return ""
 		}
-		return fmt.Sprintf("no voter is known to run on Machine %s, which may be joining; run `oc etcd explain`", old.Name)
+		return fmt.Sprintf("no voter is known to run on Machine %s, which may be joining; if its host is lost, try again "+
+			"when `oc get nodes` shows it as NotReady, or else run `oc etcd explain`", old.Name)
 	}
 	supposed := *v.Snapshot
 	supposed.Machines = slices.Clone(supposed.Machines)

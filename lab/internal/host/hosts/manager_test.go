@@ -11,7 +11,7 @@ import (
 )
 
 func TestAHostHasAnAddressOfEachFamilyThatNobodyHadBefore(t *testing.T) {
-	settings := Settings{Folder: t.TempDir(), Networks: []netip.Prefix{netip.MustParsePrefix("fd00:199::1/64"), netip.MustParsePrefix("10.199.0.1/24")}}
+	settings := Settings{Folder: t.TempDir(), Store: t.TempDir(), Networks: []netip.Prefix{netip.MustParsePrefix("fd00:199::1/64"), netip.MustParsePrefix("10.199.0.1/24")}}
 	var err error
 	if settings.KubeAuthority, err = certs.NewAuthority("kube", time.Now()); err != nil {
 		t.Fatal(err)

@@ -142,7 +142,7 @@ func (p *Player) start() history.Start {
 		Scenario: s.Name, Source: s.Source, Seed: p.config.Seed, PrivateEtcd: p.config.PrivateEtcd, EtcdVersion: p.config.EtcdVersion, ByHand: s.ByHand, FormerOperator: s.FormerOperator,
 		ControlPlanes: s.ControlPlanes, Victims: s.Chosen, LoadClients: s.Load.Clients, LoadWrites: s.Load.Writes,
 		MaxWriteGap: time.Duration(s.MaxWriteGap), MinVoters: s.MinVoters, Gone: s.Gone,
-		Unfinished: s.Unfinished, Delayed: s.Delayed, Assertions: s.Assertions(), Alerts: s.Alerts,
+		Release: s.Release, Unfinished: s.Unfinished, Delayed: s.Delayed, Assertions: s.Assertions(), Alerts: s.Alerts,
 	}
 }
 

@@ -129,9 +129,11 @@ type Start struct {
 	// Delayed says that the bootstrap host becomes a node.
 	Delayed bool `json:"delayed,omitempty"`
 	// FormerOperator says that another operator has installed the cluster.
-	FormerOperator bool              `json:"formerOperator,omitempty"`
-	ControlPlanes  int               `json:"controlPlanes"`
-	Victims        map[string]string `json:"victims,omitempty"`
+	FormerOperator bool `json:"formerOperator,omitempty"`
+	// Release is the commit of an earlier operator that takes part, if any.
+	Release       string            `json:"release,omitempty"`
+	ControlPlanes int               `json:"controlPlanes"`
+	Victims       map[string]string `json:"victims,omitempty"`
 	// LoadClients and LoadWrites (per second) are what was asked for; 0 is no load.
 	LoadClients int `json:"loadClients"`
 	LoadWrites  int `json:"loadWrites"`

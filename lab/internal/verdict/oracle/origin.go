@@ -37,7 +37,11 @@ func (j *judge) origin() {
 	if j.Start.ByHand {
 		return
 	}
-	j.conditionsExist()
+	if j.Start.Release == "" {
+		j.conditionsExist()
+	} else {
+		j.assume("nothing about the conditions that OpenShift requires: the first release lacks some")
+	}
 	j.drainsAreNoProgress()
 	j.eventsDoNotRepeat()
 }
