@@ -10,7 +10,8 @@ COPY . .
 RUN CGO_ENABLED=0 make build LIBRARY_FLAGS= VERSION="${VERSION}"
 
 FROM ${BASE_IMAGE}
-COPY --from=builder /src/bin/cluster-etcd-operator /src/bin/etcd-member /src/bin/cluster-etcd-operator-tests-ext.gz /usr/bin/
+COPY --from=builder /src/bin/cluster-etcd-operator /src/bin/etcd-member /usr/bin/
+COPY --from=builder /src/bin/cluster-etcd-operator-tests-ext.gz /usr/bin/
 COPY manifests /manifests
 # For whoever looks there. `render` has its own copy.
 COPY bindata/etcd/bootstrap-pod.yaml /usr/share/bootkube/manifests/bootstrap-manifests/etcd-member-pod.yaml
