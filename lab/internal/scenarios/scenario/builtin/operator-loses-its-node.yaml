@@ -66,8 +66,9 @@ steps:
 - create: {machine: master-4, like: master-1}
 - wait: {until: learners == 1, within: 2m}
 - destroy: {host: master-1}
-# The pod tolerates a lost node for two minutes. Then the next one must see the lease unchanged for over two more.
-- wait: {until: 'not hostsMember("master-1") and healthyVoters == 3', within: 9m}
+- wait: {until: 'not node("master-1").ready', within: 1m}
 # What a cloud's node controller does when an instance is gone.
-- run: {command: [kubectl, delete, node, master-1, --ignore-not-found]}
+- delete: {object: {apiVersion: v1, kind: Node, name: master-1}}
+# The next operator must see the lease unchanged for over two minutes.
+- wait: {until: 'not hostsMember("master-1") and healthyVoters == 3', within: 7m}
 - wait: {until: 'not machine("master-1").exists', within: 2m}
