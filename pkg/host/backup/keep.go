@@ -19,6 +19,8 @@ import (
 
 const (
 	checkEvery = time.Minute
+	// For startupTime after the container has started, a member that does not serve yet is checked more often.
+	startupTime, checkDuringStartup = 5 * time.Minute, 5 * time.Second
 	// retryAfter is the time after a backup that failed: another may take as much of the disk.
 	retryAfter = 10 * time.Minute
 )
@@ -39,9 +41,9 @@ func Keep(ctx context.Context, c Config, folder string) {
 	var uploading sync.WaitGroup
 	defer uploading.Wait()
 	uploading.Go(func() { (&uploader{Config: c, folder: folder}).run(ctx, wake) })
-	for ctx.Err() == nil {
-		pause := checkEvery
+	for began := time.Now(); ctx.Err() == nil; {
 		from := c.ask(ctx, client)
+		pause := checkInterval(from.Member, time.Since(began))
 		err := c.backUpIfDue(ctx, from, folder)
 		select {
 		case wake <- struct{}{}:
@@ -62,6 +64,14 @@ func Keep(ctx context.Context, c Config, folder string) {
 		case <-ctx.Done():
 		}
 	}
+}
+
+// checkInterval keeps a new member from being reported as stopped, and without a backup, long after it has joined.
+func checkInterval(m decide.Member, running time.Duration) time.Duration {
+	if !m.Current.Holds() && running < startupTime {
+		return checkDuringStartup
+	}
+	return checkEvery
 }
 
 // backUpIfDue makes a backup if one is due.

@@ -199,3 +199,19 @@ func TestBackupsGoIntoTheFolderThatTheFormerOperatorMade(t *testing.T) {
 		t.Errorf("a container without privileges cannot enter it: %v, %v", info.Mode(), err)
 	}
 }
+
+func TestOnlyAStartingMemberIsCheckedOften(t *testing.T) {
+	for name, test := range map[string]struct {
+		member        decide.Member
+		running, want time.Duration
+	}{
+		"not started yet": {decide.Member{}, 0, 5 * time.Second},
+		"a learner":       {decide.Member{Runs: facts.True}, time.Minute, 5 * time.Second},
+		"a voter":         {decide.Member{Runs: facts.True, Current: facts.True}, 0, time.Minute},
+		"down for long":   {decide.Member{}, time.Hour, time.Minute},
+	} {
+		if got := checkInterval(test.member, test.running); got != test.want {
+			t.Errorf("%s: checked every %s, want %s", name, got, test.want)
+		}
+	}
+}
