@@ -59,7 +59,11 @@ func refusesADrain(ctx context.Context, c *cluster) (err error) {
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: pod.Name}, DeleteOptions: &metav1.DeleteOptions{DryRun: dryRun},
 		})
 	}
-	defer func() { err = errors.Join(err, cordon(context.WithoutCancel(ctx), false)) }()
+	node, err := c.kube.CoreV1().Nodes().Get(ctx, guards[0].Spec.NodeName, metav1.GetOptions{})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, cordon(context.WithoutCancel(ctx), node.Spec.Unschedulable)) }()
 	if err := cordon(ctx, true); err != nil {
 		return err
 	}
