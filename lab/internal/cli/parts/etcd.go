@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
+	"strings"
 )
 
 // EtcdPrograms are what BuildEtcd builds.
@@ -36,9 +37,12 @@ var refusedByProxy = regexp.MustCompile(`unknown revision|\.info: (403|404|410) 
 // firstMinor is the first minor version that knows all flags of the etcd pod.
 const firstMinor = 6
 
-// CheckEtcdVersion checks the form of a version, such as v3.6.4.
+// longTimeout ends a version that lets a request wait 27 s, as OpenShift's build does, and not 7.
+const longTimeout = "+27s"
+
+// CheckEtcdVersion checks the form of a version, such as v3.6.4 or v3.6.5+27s.
 func CheckEtcdVersion(version string) error {
-	match := etcdVersionForm.FindStringSubmatch(version)
+	match := etcdVersionForm.FindStringSubmatch(strings.TrimSuffix(version, longTimeout))
 	if match == nil {
 		return fmt.Errorf("%w: %q is not of the form v3.6.4", ErrEtcdVersion, version)
 	}
@@ -69,6 +73,7 @@ func BuildEtcd(ctx context.Context, folder, version string, progress io.Writer) 
 	if err := os.WriteFile(filepath.Join(scratch, "go.mod"), []byte("module lab\n"), 0o644); err != nil {
 		return "", fmt.Errorf("build etcd %s: %w", version, err)
 	}
+	version, lengthen := strings.CutSuffix(version, longTimeout)
 	get := []string{"get"}
 	for _, name := range EtcdPrograms {
 		get = append(get, etcdPackages[name]+"@"+version)
@@ -79,12 +84,45 @@ func BuildEtcd(ctx context.Context, folder, version string, progress io.Writer) 
 		}
 		return "", fmt.Errorf("get etcd %s: %w\n%s", version, err, output)
 	}
+	if lengthen {
+		if err := lengthenTimeout(ctx, scratch); err != nil {
+			return "", fmt.Errorf("change the request timeout of etcd %s: %w", version, err)
+		}
+	}
 	for _, name := range EtcdPrograms {
 		if output, err := inModule(ctx, scratch, "build", "-trimpath", "-ldflags", "-s -w", "-o", filepath.Join(scratch, "bin", name), etcdPackages[name]); err != nil {
 			return "", fmt.Errorf("build %s %s: %w\n%s", name, version, err, output)
 		}
 	}
 	return target, install(filepath.Join(scratch, "bin"), target)
+}
+
+// lengthenTimeout replaces the server's module with a changed copy: the timeout is no setting.
+func lengthenTimeout(ctx context.Context, module string) error {
+	server, copied := etcdPackages["etcd"], filepath.Join(module, "server")
+	source, err := inModule(ctx, module, "list", "-m", "-f", "{{.Dir}}", server)
+	if err != nil {
+		return fmt.Errorf("%w: %s", err, source)
+	}
+	if err := os.CopyFS(copied, os.DirFS(strings.TrimSpace(source))); err != nil {
+		return err
+	}
+	file := filepath.Join(copied, "config", "config.go")
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	const short, long = "return 5*time.Second + 2*", "return 25*time.Second + 2*"
+	if strings.Count(string(text), short) != 1 {
+		return errors.New("ServerConfig.ReqTimeout is not as expected")
+	}
+	if err := os.WriteFile(file, []byte(strings.Replace(string(text), short, long, 1)), 0o644); err != nil {
+		return err
+	}
+	if output, err := inModule(ctx, module, "mod", "edit", "-replace="+server+"=./server"); err != nil {
+		return fmt.Errorf("%w: %s", err, output)
+	}
+	return nil
 }
 
 func built(folder string) bool {

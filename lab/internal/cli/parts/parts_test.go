@@ -230,7 +230,7 @@ func TestWhatSaysThatAVersionDoesNotExist(t *testing.T) {
 
 func TestTheFormOfAVersionOfEtcd(t *testing.T) {
 	for version, good := range map[string]bool{
-		"v3.6.4": true, "v3.10.12": true, "v3.7.0-alpha.0": true,
+		"v3.6.4": true, "v3.10.12": true, "v3.7.0-alpha.0": true, "v3.6.5+27s": true, "v3.6.5+7s": false,
 		"": false, "latest": false, "3.6.4": false, "v3.6": false, "v3.6.04": false, "v3.5.21": false, "v4.0.0": false, "v3.6.4 ": false,
 		"v3.6.4/../x": false, "v3.99999999999999999999.0": false,
 	} {
