@@ -322,23 +322,38 @@ func (o *runOptions) makeOut() error {
 	return nil
 }
 
-// playOne starts a lab, plays, ends the lab and judges.
-// lab says which programs are used.
-func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab session.Options, options runOptions) (oracle.Verdict, error) {
+// labFor builds what a scenario needs, and returns the options of its lab.
+func labFor(ctx context.Context, s *scenario.Scenario, lab session.Options) (_ session.Options, err error) {
 	if err := provide(ctx, s.MachineSet, s.ClusterAPI); err != nil {
-		return oracle.Verdict{}, err
+		return lab, err
 	}
 	if s.NextEtcd != "" {
-		var err error
 		if lab.NextEtcd, err = parts.BuildEtcd(ctx, lab.Programs, s.NextEtcd, os.Stderr); err != nil {
-			return oracle.Verdict{}, fmt.Errorf("%s: next-etcd: %w", file, err)
+			return lab, fmt.Errorf("next-etcd: %w", err)
 		}
 	}
 	if s.Release != "" {
-		var err error
 		if lab.Release, err = parts.BuildRelease(ctx, lab.Programs, s.Release, os.Stderr); err != nil {
-			return oracle.Verdict{}, fmt.Errorf("%s: release: %w", file, err)
+			return lab, fmt.Errorf("release: %w", err)
 		}
+	}
+	lab.ControlPlanes, lab.Workers, lab.PrivateEtcd = s.ControlPlanes, s.Workers, s.PrivateEtcd
+	lab.Arbiters, lab.UserProvisioned, lab.Families = s.Arbiters, s.UserProvisioned, nil
+	for _, family := range s.IPFamilies {
+		lab.Families = append(lab.Families, plane.Family(family))
+	}
+	lab.ClusterAPI, lab.OperatorPod, lab.APIServerPods = s.ClusterAPI, s.OperatorPod, s.APIServerPods
+	lab.MachineSet, lab.APIServerOperator, lab.CertificatesLive = s.MachineSet, s.APIServerOperator, time.Duration(s.CertificatesLive)
+	lab.Bootstrap, lab.Delayed, lab.FormerOperator = s.Bootstrap, s.Delayed, s.FormerOperator
+	return lab, nil
+}
+
+// playOne starts a lab, plays, ends the lab and judges.
+// lab says which programs are used.
+func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab session.Options, options runOptions) (oracle.Verdict, error) {
+	lab, err := labFor(ctx, s, lab)
+	if err != nil {
+		return oracle.Verdict{}, fmt.Errorf("%s: %w", file, err)
 	}
 	claimed, err := session.Claim()
 	if err != nil {
@@ -363,14 +378,7 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 	}
 	config := player.Config{File: file, Source: s.Source, Seed: options.seed, Folder: folder, PrivateEtcd: s.PrivateEtcd, EtcdVersion: options.etcd}
 	config.Manifests, config.MostWrites = filepath.Join(lab.Programs, "manifests"), options.mostWrites
-	lab.ControlPlanes, lab.Workers, lab.PrivateEtcd = s.ControlPlanes, s.Workers, s.PrivateEtcd
-	lab.Arbiters, lab.UserProvisioned, lab.Families = s.Arbiters, s.UserProvisioned, nil
-	for _, family := range s.IPFamilies {
-		lab.Families = append(lab.Families, plane.Family(family))
-	}
-	lab.ClusterAPI, lab.OperatorPod, config.Release = s.ClusterAPI, s.OperatorPod, lab.Release
-	lab.MachineSet, lab.APIServerOperator, lab.CertificatesLive = s.MachineSet, s.APIServerOperator, time.Duration(s.CertificatesLive)
-	lab.Bootstrap, lab.Delayed, lab.FormerOperator = s.Bootstrap, s.Delayed, s.FormerOperator
+	config.Release = lab.Release
 	lab.Fsync, lab.Keep = options.fsync || s.Fsync, filepath.Join(folder, "lab")
 	if !s.ByHand {
 		lab.Operator, config.Operator = options.operator, options.operator

@@ -35,6 +35,9 @@ starts build only what has changed.`,
 			if options.OperatorPod && options.Operator == "" {
 				return usageError{errors.New("--operator-pod needs --operator-binary")}
 			}
+			if options.APIServerPods && options.PrivateEtcd {
+				return usageError{errors.New("--api-server-pods cannot be combined with --private-etcd")}
+			}
 			if options.Operator != "" {
 				if err := findOperator(&options); err != nil {
 					return err
@@ -55,6 +58,7 @@ starts build only what has changed.`,
 	flags.StringVar(&etcd, "etcd-version", "", etcdVersionHelp)
 	flags.StringVar(&options.Operator, "operator-binary", "", "program to run as the operator, and to start again when it ends; its log is log/operator.log in the work folder")
 	flags.BoolVar(&options.OperatorPod, "operator-pod", false, "run --operator-binary as the Deployment in manifests/, with Services and NetworkPolicies")
+	flags.BoolVar(&options.APIServerPods, "api-server-pods", false, "run an API server on each control-plane host, as a static pod")
 	flags.BoolVar(&options.PrivateEtcd, "private-etcd", false, "give the API server an etcd of its own, to watch what happens without quorum")
 	flags.BoolVar(&options.MachineSet, "machine-set", false, "run the operator of ControlPlaneMachineSets as well")
 	flags.BoolVar(&options.ClusterAPI, "cluster-api", false, "run the Machine controller of Cluster API as well")
@@ -62,7 +66,7 @@ starts build only what has changed.`,
 	return command
 }
 
-const etcdVersionHelp = "version of etcd, such as v3.6.4, which is built from the Go module proxy and kept (default: that of the parts)"
+const etcdVersionHelp = "version of etcd, such as v3.6.4, which is built from the Go module proxy and kept; v3.6.5+27s has the request timeout of OpenShift's build (default: that of the parts)"
 
 // checkEtcd checks the form of a version, if one is given.
 func checkEtcd(version string) error {

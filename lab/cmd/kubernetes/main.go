@@ -37,7 +37,7 @@ func main() {
 	}
 	switch program {
 	case "kube-apiserver":
-		run(apiserver.NewAPIServerCommand())
+		run(withOpenShiftConfig(apiserver.NewAPIServerCommand()))
 	case "kube-controller-manager":
 		run(controllermanager.NewControllerManagerCommand())
 	case "kube-scheduler":

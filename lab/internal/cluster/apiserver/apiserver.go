@@ -42,6 +42,16 @@ func (f Files) TokenPublicKey() string    { return f.path("service-account.pub")
 // address the one that clients use, port where it listens, folder a place for files
 // of its own.
 func Arguments(files Files, address netip.Addr, port int, services []string, etcd, folder string) []string {
+	return append(arguments(files, address, port, services, folder),
+		"--etcd-servers="+etcd,
+		"--etcd-cafile="+files.EtcdAuthority(),
+		"--etcd-certfile="+files.EtcdClient()+".crt",
+		"--etcd-keyfile="+files.EtcdClient()+".key",
+	)
+}
+
+// arguments are those that do not concern etcd.
+func arguments(files Files, address netip.Addr, port int, services []string, folder string) []string {
 	everywhere := netip.IPv4Unspecified()
 	if address.Is6() {
 		// It means those of the other family too.
@@ -49,10 +59,6 @@ func Arguments(files Files, address netip.Addr, port int, services []string, etc
 	}
 	return append([]string{
 		"kube-apiserver",
-		"--etcd-servers=" + etcd,
-		"--etcd-cafile=" + files.EtcdAuthority(),
-		"--etcd-certfile=" + files.EtcdClient() + ".crt",
-		"--etcd-keyfile=" + files.EtcdClient() + ".key",
 		"--bind-address=" + everywhere.String(),
 		"--secure-port=" + strconv.Itoa(port),
 		"--advertise-address=" + address.String(),

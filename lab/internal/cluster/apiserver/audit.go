@@ -39,7 +39,7 @@ func (a Audit) policy() string { return filepath.Join(a.folder, "audit-policy.ya
 // Path is where the log is, one JSON object a line.
 func (a Audit) Path() string { return filepath.Join(a.folder, "audit.log") }
 
-// WritePolicy puts the policy where Arguments says that it is.
+// WritePolicy puts the policy where Arguments says that it is, and creates the log.
 func (a Audit) WritePolicy() error {
 	if err := os.MkdirAll(a.folder, 0o700); err != nil {
 		return fmt.Errorf("make folder of the API server: %w", err)
@@ -47,7 +47,7 @@ func (a Audit) WritePolicy() error {
 	if err := os.WriteFile(a.policy(), []byte(auditPolicy), 0o600); err != nil {
 		return fmt.Errorf("write audit policy: %w", err)
 	}
-	return nil
+	return os.WriteFile(a.Path(), nil, 0o600)
 }
 
 func (a Audit) arguments() []string {

@@ -5,4 +5,6 @@
 // A member whose /readyz fails is taken out, and connections to it are cut: a
 // stopped process still accepts connections, and the API server would wait on
 // it. Bytes pass unread; the API server and etcd speak TLS with each other.
+//
+// Where API servers are static pods, the same code is their load balancer.
 package gateway

@@ -21,11 +21,19 @@ const (
 	dialTimeout   = time.Second
 	// failuresToTakeOut keeps one slow answer from cutting every connection.
 	failuresToTakeOut = 2
+	// apiCheckTimeout is longer than the 2 s that an API server's /readyz waits for etcd.
+	apiCheckTimeout = 4 * time.Second
 )
 
-// Gateway forwards connections to etcd's members.
+var errNotReady = errors.New("not ready")
+
+// Gateway forwards connections to etcd's members, or to API servers.
 type Gateway struct {
 	client *http.Client
+	port   string
+	check  func(ctx context.Context, address string) error
+	// graceful keeps the connections of a server that says it is not ready: it closes them itself.
+	graceful bool
 
 	mu       sync.Mutex
 	backends map[string]*backend
@@ -53,11 +61,24 @@ func New(config *tls.Config) *Gateway {
 		config = config.Clone()
 		config.ServerName = "127.0.0.1"
 	}
-	return &Gateway{
+	g := &Gateway{
+		port:     members.ClientPort,
 		moved:    map[string]string{},
 		client:   &http.Client{Transport: &http.Transport{TLSClientConfig: config}, Timeout: checkTimeout},
 		backends: map[string]*backend{},
 	}
+	g.check = g.checkMember
+	return g
+}
+
+// NewForAPIServers returns a load balancer for API servers that listen on a port.
+func NewForAPIServers(port string, config *tls.Config) *Gateway {
+	g := New(config)
+	g.port, g.graceful, g.client.Timeout = port, true, apiCheckTimeout
+	g.check = func(ctx context.Context, address string) error {
+		return g.ask(ctx, "https://"+net.JoinHostPort(address, port)+"/readyz")
+	}
+	return g
 }
 
 // Set makes addresses the members to forward to. An empty list is refused: it would
@@ -143,7 +164,7 @@ func (g *Gateway) watch(ctx context.Context, b *backend) {
 		g.mu.Lock()
 		if err == nil {
 			b.failures = 0
-		} else if b.failures++; !b.ready() {
+		} else if b.failures++; !b.ready() && (!g.graceful || !errors.Is(err, errNotReady)) {
 			b.cut()
 		}
 		g.mu.Unlock()
@@ -158,29 +179,30 @@ func (g *Gateway) watch(ctx context.Context, b *backend) {
 // formerPort is where members of the operator that OpenShift ships today serve HTTP.
 const formerPort = "2381"
 
-func (g *Gateway) check(ctx context.Context, address string) error {
-	err := g.ask(ctx, address, members.ClientURL(address))
-	if err != nil && g.ask(ctx, address, "https://"+net.JoinHostPort(address, formerPort)) == nil {
+func (g *Gateway) checkMember(ctx context.Context, address string) error {
+	const path = "/readyz?exclude=linearizable_read&exclude=non_learner"
+	err := g.ask(ctx, members.ClientURL(address)+path)
+	if err != nil && g.ask(ctx, "https://"+net.JoinHostPort(address, formerPort)+path) == nil {
 		return nil
 	}
 	return err
 }
 
-func (g *Gateway) ask(ctx context.Context, address, server string) error {
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, server+"/readyz?exclude=linearizable_read&exclude=non_learner", nil)
+func (g *Gateway) ask(ctx context.Context, url string) error {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
-		return fmt.Errorf("check %s: %w", address, err)
+		return err
 	}
 	response, err := g.client.Do(request)
 	if err != nil {
-		return fmt.Errorf("check %s: %w", address, err)
+		return err
 	}
 	defer response.Body.Close()
 	if _, err := io.Copy(io.Discard, io.LimitReader(response.Body, 1<<16)); err != nil {
-		return fmt.Errorf("check %s: %w", address, err)
+		return err
 	}
 	if response.StatusCode != http.StatusOK {
-		return fmt.Errorf("check %s: %s", address, response.Status)
+		return errNotReady
 	}
 	return nil
 }
@@ -206,7 +228,7 @@ func (g *Gateway) Serve(ctx context.Context, listener net.Listener) error {
 			return nil
 		}
 		if err != nil {
-			return fmt.Errorf("accept a connection for etcd: %w", err)
+			return fmt.Errorf("accept a connection: %w", err)
 		}
 		go g.forward(ctx, connection)
 	}
@@ -219,7 +241,7 @@ func (g *Gateway) forward(ctx context.Context, client net.Conn) {
 		return
 	}
 	dialer := net.Dialer{Timeout: dialTimeout}
-	server, err := dialer.DialContext(ctx, "tcp", net.JoinHostPort(g.follow(b.address), members.ClientPort))
+	server, err := dialer.DialContext(ctx, "tcp", net.JoinHostPort(g.follow(b.address), g.port))
 	if err != nil {
 		return
 	}

@@ -171,3 +171,26 @@ func TestGatewayKeepsAMemberUntilOneThatIsNamedIsReady(t *testing.T) {
 	named.ready.Store(true)
 	eventually(t, "only the named member is left", func() bool { return follow(named) })
 }
+
+func TestTheLoadBalancerLetsAServerThatIsNotReadyFinish(t *testing.T) {
+	server := newFakeMember(t, "127.0.99.7")
+	g := NewForAPIServers(members.ClientPort, &tls.Config{InsecureSkipVerify: true})
+	front := listen(t, "127.0.99.9:0")
+	go func() { _ = g.Serve(t.Context(), front) }()
+	if err := g.Set(t.Context(), []string{server.address}); err != nil {
+		t.Fatal(err)
+	}
+	var open net.Conn
+	eventually(t, "a connection is made", func() bool { _, open = reach(front.Addr().String()); return open != nil })
+	server.ready.Store(false)
+	eventually(t, "the server is taken out", func() bool { return len(g.Ready()) == 0 })
+	if address, _ := reach(front.Addr().String()); address != "" {
+		t.Error("a new connection went to a server that is not ready")
+	}
+	fmt.Fprint(open, "GET / HTTP/1.1\r\nHost: api\r\n\r\n")
+	response, err := http.ReadResponse(bufio.NewReader(open), nil)
+	if err != nil {
+		t.Fatalf("the open connection was cut: %v", err)
+	}
+	response.Body.Close()
+}

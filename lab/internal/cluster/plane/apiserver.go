@@ -5,23 +5,29 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strconv"
 	"time"
 
+	"github.com/openshift/library-go/pkg/operator/configobserver"
+	etcdobserver "github.com/openshift/library-go/pkg/operator/configobserver/etcd"
+	"github.com/openshift/library-go/pkg/operator/events"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	corelisters "k8s.io/client-go/listers/core/v1"
+	"k8s.io/client-go/tools/cache"
+	"k8s.io/utils/clock"
 
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/apiserver"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/installed"
-	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/members"
-	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hosts"
 )
 
@@ -40,12 +46,19 @@ type apiServerInput struct{ servers, authorities, certificate, key string }
 type apiServerStatus struct {
 	NodeName        string `json:"nodeName"`
 	CurrentRevision int    `json:"currentRevision,omitempty"`
+	TargetRevision  int    `json:"targetRevision,omitempty"`
+}
+
+// apiServerReport is the status of the KubeAPIServer resource.
+type apiServerReport struct {
+	Latest int               `json:"latestAvailableRevision"`
+	Nodes  []apiServerStatus `json:"nodeStatuses"`
 }
 
 // playAPIServerOperator does what the API server's own operator does about etcd: what it
 // needs to reach the members becomes a revision, and the API server begins anew with it.
-// There is one API server here, so each control-plane node is said to run its revision.
-func (p *Plane) playAPIServerOperator(ctx context.Context) error {
+// Where there is only one API server, each control-plane node is said to run its revision.
+func (p *Plane) playAPIServerOperator(ctx context.Context, nodes []corev1.Node) error {
 	input, err := p.readAPIServerInput(ctx)
 	if err != nil {
 		return err
@@ -53,12 +66,72 @@ func (p *Plane) playAPIServerOperator(ctx context.Context) error {
 	if input != p.apiSeen {
 		p.apiSeen, p.apiSeenSince = input, time.Now()
 	}
-	if input != p.apiInput && time.Since(p.apiSeenSince) > settleTime {
+	restored, err := p.noticeRestore(ctx)
+	if err != nil {
+		return err
+	}
+	if restored || input != p.apiInput && time.Since(p.apiSeenSince) > settleTime {
 		if err := p.reviseAPIServer(ctx, input); err != nil {
 			return err
 		}
 	}
-	return p.reportAPIServers(ctx)
+	var statuses []apiServerStatus
+	if p.apiPods != nil {
+		if statuses, err = p.rollOutAPIServers(ctx, nodes); err != nil {
+			return err
+		}
+	} else {
+		for _, host := range p.hosts.List() {
+			if host.Role.HostsEtcd() {
+				statuses = append(statuses, apiServerStatus{NodeName: host.Name, CurrentRevision: p.apiRevision})
+			}
+		}
+	}
+	return p.reportAPIServers(ctx, statuses)
+}
+
+// noticeRestore reports whether the status of static pods has gone back in time. OpenShift's procedure then forces a new
+// revision, since the ConfigMaps of those that run are lost.
+func (p *Plane) noticeRestore(ctx context.Context) (bool, error) {
+	if p.apiPods == nil || p.apiReported.Latest == 0 {
+		return false, nil
+	}
+	object, err := p.dynamic.Resource(apiServerResource).Get(ctx, "cluster", metav1.GetOptions{})
+	if err != nil {
+		return false, fmt.Errorf("read the status of API servers: %w", err)
+	}
+	var stored struct {
+		Status apiServerReport `json:"status"`
+	}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &stored); err != nil {
+		return false, fmt.Errorf("read the status of API servers: %w", err)
+	}
+	restored := stored.Status.Latest < p.apiReported.Latest
+	p.apiReported = stored.Status
+	return restored, nil
+}
+
+// endpointsLister is what library-go's observer reads etcd-endpoints from.
+type endpointsLister struct {
+	configobserver.Listers
+	cache cache.Indexer
+}
+
+func (l endpointsLister) ConfigMapLister() corelisters.ConfigMapLister {
+	return corelisters.NewConfigMapLister(l.cache)
+}
+
+// observeEtcdServers returns the configuration that library-go's observer makes of the etcd-endpoints ConfigMap.
+func observeEtcdServers(endpoints *corev1.ConfigMap) (string, error) {
+	endpoints.Namespace, endpoints.Name = installed.Namespace, installed.EndpointsName
+	lister := endpointsLister{cache: cache.NewIndexer(cache.MetaNamespaceKeyFunc, nil)}
+	if err := lister.cache.Add(endpoints); err != nil {
+		return "", err
+	}
+	recorder := events.NewInMemoryRecorder("lab", clock.RealClock{})
+	observed, failures := etcdobserver.ObserveStorageURLsToArgumentsWithAlwaysLocal(lister, recorder, nil)
+	config, err := json.Marshal(observed)
+	return string(config), errors.Join(append(failures, err)...)
 }
 
 func (p *Plane) readAPIServerInput(ctx context.Context) (apiServerInput, error) {
@@ -67,13 +140,9 @@ func (p *Plane) readAPIServerInput(ctx context.Context) (apiServerInput, error) 
 	if err != nil {
 		return none, fmt.Errorf("read the endpoints of etcd: %w", err)
 	}
-	var servers []string
-	for _, address := range slices.Sorted(maps.Values(endpoints.Data)) {
-		servers = append(servers, members.ClientURL(address))
-	}
-	config, err := json.Marshal(map[string]any{"apiServerArguments": map[string]any{"etcd-servers": servers}})
+	config, err := observeEtcdServers(endpoints)
 	if err != nil {
-		return none, fmt.Errorf("encode the configuration of the API server: %w", err)
+		return none, fmt.Errorf("observe the endpoints of etcd: %w", err)
 	}
 	trusted, err := p.client.CoreV1().ConfigMaps("openshift-config").Get(ctx, "etcd-serving-ca", metav1.GetOptions{})
 	if err != nil {
@@ -83,7 +152,7 @@ func (p *Plane) readAPIServerInput(ctx context.Context) (apiServerInput, error) 
 	if err != nil {
 		return none, fmt.Errorf("read the certificate of API servers: %w", err)
 	}
-	return apiServerInput{string(config), trusted.Data["ca-bundle.crt"], string(own.Data[corev1.TLSCertKey]), string(own.Data[corev1.TLSPrivateKeyKey])}, nil
+	return apiServerInput{config, trusted.Data["ca-bundle.crt"], string(own.Data[corev1.TLSCertKey]), string(own.Data[corev1.TLSPrivateKeyKey])}, nil
 }
 
 func (p *Plane) reviseAPIServer(ctx context.Context, input apiServerInput) error {
@@ -111,15 +180,21 @@ func (p *Plane) reviseAPIServer(ctx context.Context, input apiServerInput) error
 		}
 	}
 	p.apiInput, p.apiRevision = input, revision
+	if p.apiPods != nil {
+		return nil
+	}
 	return p.placeAPIServer()
 }
 
-// installAPIServer has an API server begin with what it needs to reach etcd.
+// installAPIServer gives the lab the credentials for etcd, and restarts an API server that runs beside the hosts.
 func (p *Plane) installAPIServer(ctx context.Context, input apiServerInput) error {
 	for name, content := range input.files() {
 		if err := replace(p.etcdFiles()[name], content); err != nil {
 			return err
 		}
+	}
+	if p.apiPods != nil {
+		return nil
 	}
 	return p.exchangeAPIServer(ctx)
 }
@@ -128,7 +203,7 @@ func (p *Plane) installAPIServer(ctx context.Context, input apiServerInput) erro
 // revision on a host.
 func (i apiServerInput) files() map[string]string {
 	return map[string]string{
-		"configmaps/etcd-serving-ca/ca-bundle.crt": i.authorities, "secrets/etcd-client/tls.crt": i.certificate, "secrets/etcd-client/tls.key": i.key,
+		apiserver.EtcdAuthorityFile: i.authorities, apiserver.EtcdClientPair + ".crt": i.certificate, apiserver.EtcdClientPair + ".key": i.key,
 	}
 }
 
@@ -147,28 +222,17 @@ spec:
   containers:
   - {name: kube-apiserver, image: etcd, command: [/bin/bash, -c, "trap 'exit 0' TERM; sleep infinity & wait"]}
   volumes:
-  - {name: resource-dir, hostPath: {path: /etc/kubernetes/static-pod-resources/kube-apiserver-pod-%d}}
+  - {name: resource-dir, hostPath: {path: %s}}
 `
-
-func (p *Plane) apiServerResources(root string) string {
-	return filepath.Join(root, "/etc/kubernetes/static-pod-resources", "kube-apiserver-pod-"+strconv.Itoa(p.apiRevision))
-}
 
 // placeAPIServer gives the hosts that have an API server in real clusters the files of its
 // revision.
 func (p *Plane) placeAPIServer() error {
+	manifest := fmt.Appendf(nil, apiServerPod, apiserver.RevisionDir(p.apiRevision))
 	var failures []error
-	for _, host := range p.hosts.List() {
-		if host.Role != hosts.Master {
-			continue
-		}
+	for _, host := range p.masters() {
 		failures = append(failures, host.OnDisk(func(root string) error {
-			for name, content := range p.apiInput.files() {
-				if err := writeBelow(filepath.Join(p.apiServerResources(root), name), []byte(content)); err != nil {
-					return err
-				}
-			}
-			return writeBelow(filepath.Join(root, hostinit.ManifestsDir, "kube-apiserver-pod.yaml"), fmt.Appendf(nil, apiServerPod, p.apiRevision))
+			return writeAPIServer(root, p.apiRevision, p.apiInput.files(), manifest)
 		}))
 	}
 	return errors.Join(failures...)
@@ -187,7 +251,7 @@ func (p *Plane) useFilesOfHost() error {
 	p.apiTurn++
 	return on[p.apiTurn%len(on)].OnDisk(func(root string) error {
 		for name, path := range p.etcdFiles() {
-			content, err := os.ReadFile(filepath.Join(p.apiServerResources(root), name))
+			content, err := os.ReadFile(filepath.Join(root, apiserver.RevisionDir(p.apiRevision), name))
 			if err != nil {
 				return fmt.Errorf("read what an API server has on its host: %w", err)
 			}
@@ -199,23 +263,18 @@ func (p *Plane) useFilesOfHost() error {
 	})
 }
 
-func (p *Plane) reportAPIServers(ctx context.Context) error {
-	var statuses []apiServerStatus
-	for _, host := range p.hosts.List() {
-		if !host.Role.HostsEtcd() {
-			continue
-		}
-		s := apiServerStatus{NodeName: host.Name}
+func (p *Plane) reportAPIServers(ctx context.Context, statuses []apiServerStatus) error {
+	for i, s := range statuses {
 		// The API server refuses a revision for a node that has had no status.
-		if slices.ContainsFunc(p.apiReported, func(before apiServerStatus) bool { return before.NodeName == s.NodeName }) {
-			s.CurrentRevision = p.apiRevision
+		if !slices.ContainsFunc(p.apiReported.Nodes, func(before apiServerStatus) bool { return before.NodeName == s.NodeName }) {
+			statuses[i] = apiServerStatus{NodeName: s.NodeName}
 		}
-		statuses = append(statuses, s)
 	}
-	if slices.Equal(statuses, p.apiReported) {
+	report := apiServerReport{p.apiRevision, statuses}
+	if reflect.DeepEqual(report, p.apiReported) {
 		return nil
 	}
-	status, err := json.Marshal(map[string]any{"status": map[string]any{"latestAvailableRevision": p.apiRevision, "nodeStatuses": statuses}})
+	status, err := json.Marshal(map[string]any{"status": report})
 	if err != nil {
 		return fmt.Errorf("encode the status of API servers: %w", err)
 	}
@@ -230,34 +289,7 @@ func (p *Plane) reportAPIServers(ctx context.Context) error {
 	if _, err := resource.Patch(ctx, "cluster", types.MergePatchType, status, metav1.PatchOptions{}, "status"); err != nil {
 		return fmt.Errorf("write the status of API servers: %w", err)
 	}
-	p.apiReported = statuses
-	return nil
-}
-
-// followVolumes does to the operator's pod what its kubelet would when a Secret or a
-// ConfigMap that it has mounted changes.
-func (p *Plane) followVolumes(ctx context.Context) error {
-	own, err := p.client.CoreV1().Secrets(operatorNamespace).Get(ctx, "etcd-client", metav1.GetOptions{})
-	if apierrors.IsNotFound(err) {
-		// The operator makes it when it has begun.
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("read the operator's certificate: %w", err)
-	}
-	trusted, err := p.client.CoreV1().ConfigMaps(operatorNamespace).Get(ctx, "etcd-ca-bundle", metav1.GetOptions{})
-	if err != nil {
-		return fmt.Errorf("read whom the operator trusts: %w", err)
-	}
-	for path, content := range map[string]string{
-		filepath.Join(etcdClientDir, "tls.crt"):   string(own.Data[corev1.TLSCertKey]),
-		filepath.Join(etcdClientDir, "tls.key"):   string(own.Data[corev1.TLSPrivateKeyKey]),
-		filepath.Join(etcdCADir, "ca-bundle.crt"): trusted.Data["ca-bundle.crt"],
-	} {
-		if err := replace(path, content); err != nil {
-			return err
-		}
-	}
+	p.apiReported = report
 	return nil
 }
 

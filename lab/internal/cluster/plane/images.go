@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/parts"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/apiserver"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today/sidecar"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
@@ -49,7 +50,11 @@ func (p *Plane) serveImages() error {
 	}
 	server := &http.Server{Handler: images.Registry(all), ReadHeaderTimeout: time.Minute}
 	go func() { p.fail(fmt.Errorf("registry: %w", server.Serve(listener))) }()
-	return hostinit.RuntimeOf(p.options.Programs).FillStore(p.options.Reaper, p.imageStore(), p.registry(), "etcd", p.firstImage())
+	stored := []string{"etcd", p.firstImage()}
+	if p.options.APIServerPods {
+		stored = append(stored, apiserver.Image)
+	}
+	return hostinit.RuntimeOf(p.options.Programs).FillStore(p.options.Reaper, p.imageStore(), p.registry(), stored...)
 }
 
 func (p *Plane) imageStore() string { return filepath.Join(p.temporary(), "images") }
@@ -94,6 +99,7 @@ func (p *Plane) images() (map[string]images.Image, error) {
 		{"etcd", etcd(p.etcdPrograms()), etcdEnvironment},
 		{"next-etcd", etcd(cmp.Or(p.options.NextEtcd, p.etcdPrograms())), etcdEnvironment},
 		{today.Program, map[string]string{"/usr/bin/" + today.Program: self, "/usr/bin/" + sidecar.Operator: labhost}, nil},
+		{apiserver.Image, map[string]string{"/usr/bin/kube-apiserver": filepath.Join(p.options.Programs, "kubernetes")}, []string{"GOGC=200"}},
 	}
 	if p.options.Release != "" {
 		files := map[string]string{}

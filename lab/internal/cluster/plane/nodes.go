@@ -46,14 +46,18 @@ func (p *Plane) nodesReady(ctx context.Context) (bool, string) {
 		}
 	}
 	for _, pod := range pods.Items {
-		if slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-			return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-		}) {
+		if podReady(pod) {
 			readyPods++
 		}
 	}
 	return readyNodes == p.options.ControlPlanes+p.options.Workers && readyPods == p.options.ControlPlanes,
 		fmt.Sprintf("%d of %d nodes and %d of %d etcd pods are Ready", readyNodes, p.options.ControlPlanes+p.options.Workers, readyPods, p.options.ControlPlanes)
+}
+
+func podReady(pod corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
 }
 
 func isReady(node corev1.Node) bool {
@@ -98,7 +102,7 @@ func (p *Plane) playOthers(ctx context.Context) error {
 	}
 	failures := []error{p.labelNodes(ctx, nodes.Items), p.followEndpoints(ctx), p.followVolumes(ctx), p.installNew(ctx, nodes.Items)}
 	if p.options.APIServerOperator {
-		failures = append(failures, p.playAPIServerOperator(ctx))
+		failures = append(failures, p.playAPIServerOperator(ctx, nodes.Items))
 	}
 	return errors.Join(failures...)
 }

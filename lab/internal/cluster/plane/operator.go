@@ -12,6 +12,8 @@ import (
 
 	"golang.org/x/sys/unix"
 	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/certs"
@@ -231,6 +233,33 @@ func (p *Plane) harmOperator(action string) error {
 	case harm.Holds && undone && p.operatorHeld != nil:
 		close(p.operatorHeld)
 		p.operatorHeld = nil
+	}
+	return nil
+}
+
+// followVolumes does to the operator's pod what its kubelet would when a Secret or a
+// ConfigMap that it has mounted changes.
+func (p *Plane) followVolumes(ctx context.Context) error {
+	own, err := p.client.CoreV1().Secrets(operatorNamespace).Get(ctx, "etcd-client", metav1.GetOptions{})
+	if apierrors.IsNotFound(err) {
+		// The operator makes it when it has begun.
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("read the operator's certificate: %w", err)
+	}
+	trusted, err := p.client.CoreV1().ConfigMaps(operatorNamespace).Get(ctx, "etcd-ca-bundle", metav1.GetOptions{})
+	if err != nil {
+		return fmt.Errorf("read whom the operator trusts: %w", err)
+	}
+	for path, content := range map[string]string{
+		filepath.Join(etcdClientDir, "tls.crt"):   string(own.Data[corev1.TLSCertKey]),
+		filepath.Join(etcdClientDir, "tls.key"):   string(own.Data[corev1.TLSPrivateKeyKey]),
+		filepath.Join(etcdCADir, "ca-bundle.crt"): trusted.Data["ca-bundle.crt"],
+	} {
+		if err := replace(path, content); err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -108,6 +108,8 @@ type Options struct {
 	ClusterAPI bool
 	// APIServerOperator has the API server follow the certificates of etcd.
 	APIServerOperator bool
+	// APIServerPods runs an API server on each master, as a static pod, and none beside the hosts. It implies APIServerOperator.
+	APIServerPods bool
 	// Bootstrap begins the cluster on a bootstrap host, as OpenShift's installer does. The lab
 	// is ready when the API server there serves, and the Operator goes on. Without, the cluster
 	// was installed earlier.
@@ -150,7 +152,9 @@ type Plane struct {
 	apiInput     apiServerInput
 	apiSeen      apiServerInput
 	apiSeenSince time.Time
-	apiReported  []apiServerStatus
+	apiReported  apiServerReport
+	// apiPods is nil where there is one API server beside the hosts.
+	apiPods *apiServerPods
 	// apiTurn chooses the host whose files the API server begins with after a power cut.
 	apiTurn int
 
@@ -180,6 +184,7 @@ func New(options Options) *Plane {
 	if len(options.Families) == 0 {
 		options.Families = []Family{IPv4}
 	}
+	options.APIServerOperator = options.APIServerOperator || options.APIServerPods
 	var held chan struct{}
 	if options.CertificatesLive > 0 || options.FormerOperator {
 		held = make(chan struct{})
@@ -245,48 +250,9 @@ func (p *Plane) makeFolders() error {
 // and the API server serves all objects.
 func (p *Plane) Up(ctx context.Context) error {
 	p.enter("making certificates")
-	if err := p.makeFolders(); err != nil {
+	if err := p.prepare(); err != nil {
 		return err
 	}
-	if err := p.makeCertificates(time.Now()); err != nil {
-		return err
-	}
-	if err := p.mountRun(); err != nil {
-		return err
-	}
-	if err := p.linkPrograms(); err != nil {
-		return err
-	}
-	if err := network.SetUpBridge(p.networks()); err != nil {
-		return err
-	}
-	if err := p.serveImages(); err != nil {
-		return err
-	}
-	record, err := p.shareRecord()
-	if err != nil {
-		return err
-	}
-	tls := certs.ClientTLS(etcdclient.TLSFiles{
-		Certificate: p.files.EtcdClient() + ".crt", Key: p.files.EtcdClient() + ".key", Authorities: p.files.EtcdAuthority(),
-	})
-	p.mu.Lock()
-	p.observer = members.NewObserver(tls)
-	p.gateway = gateway.New(tls)
-	p.hosts = hosts.NewManager(hosts.Settings{
-		Reaper:        p.options.Reaper,
-		Folder:        filepath.Join(p.options.Work, "hosts"),
-		Programs:      p.options.Programs,
-		Record:        record,
-		Store:         p.imageStore(),
-		Registry:      p.registry(),
-		Networks:      p.networks(),
-		APIServer:     p.apiURL(),
-		KubeAuthority: p.kubeAuthority,
-		UserNamespace: p.options.UserNamespace,
-	})
-	p.mu.Unlock()
-
 	p.enter("powering on hosts")
 	if err := p.startHosts(ctx); err != nil {
 		return err
@@ -345,6 +311,52 @@ func (p *Plane) Up(ctx context.Context) error {
 		}()
 	}
 	p.enter(Ready)
+	return nil
+}
+
+// prepare makes what hosts need before they start.
+func (p *Plane) prepare() error {
+	if err := p.makeFolders(); err != nil {
+		return err
+	}
+	if err := p.makeCertificates(time.Now()); err != nil {
+		return err
+	}
+	if err := p.mountRun(); err != nil {
+		return err
+	}
+	if err := p.linkPrograms(); err != nil {
+		return err
+	}
+	if err := network.SetUpBridge(p.networks()); err != nil {
+		return err
+	}
+	if err := p.serveImages(); err != nil {
+		return err
+	}
+	record, err := p.shareRecord()
+	if err != nil {
+		return err
+	}
+	tls := certs.ClientTLS(etcdclient.TLSFiles{
+		Certificate: p.files.EtcdClient() + ".crt", Key: p.files.EtcdClient() + ".key", Authorities: p.files.EtcdAuthority(),
+	})
+	p.mu.Lock()
+	p.observer = members.NewObserver(tls)
+	p.gateway = gateway.New(tls)
+	p.hosts = hosts.NewManager(hosts.Settings{
+		Reaper:        p.options.Reaper,
+		Folder:        filepath.Join(p.options.Work, "hosts"),
+		Programs:      p.options.Programs,
+		Record:        record,
+		Store:         p.imageStore(),
+		Registry:      p.registry(),
+		Networks:      p.networks(),
+		APIServer:     p.apiURL(),
+		KubeAuthority: p.kubeAuthority,
+		UserNamespace: p.options.UserNamespace,
+	})
+	p.mu.Unlock()
 	return nil
 }
 
@@ -497,7 +509,11 @@ func (p *Plane) startAPIServer(ctx context.Context) error {
 	if err := p.audit.WritePolicy(); err != nil {
 		return err
 	}
-	if err := p.exchangeAPIServer(ctx); err != nil {
+	start := p.exchangeAPIServer
+	if p.options.APIServerPods {
+		start = p.startAPIServerPods
+	}
+	if err := start(ctx); err != nil {
 		return err
 	}
 	config, err := p.adminConfig()
@@ -575,6 +591,11 @@ func (p *Plane) createObjects(ctx context.Context) error {
 	}
 	if p.options.Bootstrap {
 		return p.installer.CreateFolder(ctx, filepath.Join(p.first.Root(), rendered, "manifests"))
+	}
+	if p.apiPods != nil {
+		if err := p.reviseAPIServer(ctx, p.apiInput); err != nil {
+			return err
+		}
 	}
 	return p.publishEtcd(ctx)
 }

@@ -34,6 +34,9 @@ type Scenario struct {
 	// APIServerOperator has the API server follow the certificates of etcd, as its own
 	// operator does: each change restarts it.
 	APIServerOperator bool `yaml:"api-server-operator"`
+	// APIServerPods runs an API server on each master, as a static pod behind a load balancer. They connect to the members
+	// themselves, get new endpoints and certificates one by one, store below /kubernetes.io, and encrypt.
+	APIServerPods bool `yaml:"api-server-pods"`
 	// CertificatesLive is how long etcd's certificates are valid from the lab's beginning
 	// on; 0 is as long as usual. The operator is stopped at first: it would renew them.
 	CertificatesLive Duration `yaml:"certificates-live"`

@@ -1,0 +1,112 @@
+package apiserver
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"strconv"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
+)
+
+// Image has the API server's binary.
+const Image = "kube-apiserver"
+
+// Files of a revision, below RevisionDir.
+const (
+	ConfigFile        = "configmaps/config/config.yaml"
+	EtcdAuthorityFile = "configmaps/etcd-serving-ca/ca-bundle.crt"
+	// EtcdClientPair lacks the endings .crt and .key.
+	EtcdClientPair = "secrets/etcd-client/tls"
+	EncryptionFile = "secrets/encryption-config/encryption-config"
+)
+
+// Paths on a host.
+const (
+	Manifest     = hostinit.ManifestsDir + "/kube-apiserver-pod.yaml"
+	resourcesDir = "/etc/kubernetes/static-pod-resources"
+	certsDir     = resourcesDir + "/kube-apiserver-certs"
+	logDir       = "/var/log/kube-apiserver"
+)
+
+// RevisionDir is where a host has the files of a revision.
+func RevisionDir(revision int) string {
+	return resourcesDir + "/kube-apiserver-pod-" + strconv.Itoa(revision)
+}
+
+// Encryption is the format of an EncryptionConfiguration with one key, for the resources that OpenShift encrypts.
+const Encryption = `{"kind":"EncryptionConfiguration","apiVersion":"apiserver.config.k8s.io/v1","resources":[
+{"resources":["configmaps"],"providers":[{"aescbc":{"keys":[{"name":"1","secret":%[1]q}]}},{"identity":{}}]},
+{"resources":["secrets"],"providers":[{"aescbc":{"keys":[{"name":"1","secret":%[1]q}]}},{"identity":{}}]}]}
+`
+
+// The liveness probe of OpenShift's pod excludes etcd, so it has no part in what the lab plays.
+const pod = `apiVersion: v1
+kind: Pod
+metadata:
+  name: kube-apiserver
+  namespace: openshift-kube-apiserver
+  labels: {apiserver: "true", revision: "%d"}
+spec:
+  hostNetwork: true
+  priorityClassName: system-node-critical
+  terminationGracePeriodSeconds: 10
+  containers:
+  - name: kube-apiserver
+    image: ` + Image + `
+    command: %s
+    readinessProbe:
+      httpGet: {scheme: HTTPS, port: %d, path: /readyz}
+      periodSeconds: 2
+      timeoutSeconds: 10
+    volumeMounts:
+    - {name: resource-dir, mountPath: ` + resourcesDir + `}
+    - {name: cert-dir, mountPath: /etc/kubernetes/static-pod-certs}
+    - {name: audit-dir, mountPath: ` + logDir + `}
+  volumes:
+  - {name: resource-dir, hostPath: {path: %s}}
+  - {name: cert-dir, hostPath: {path: ` + certsDir + `}}
+  - {name: audit-dir, hostPath: {path: ` + logDir + `}}
+`
+
+// Pod returns the manifest of a revision for the host with an address.
+func Pod(revision int, address netip.Addr, services []string) ([]byte, error) {
+	command, err := json.Marshal(append(arguments(NewFiles("/etc/kubernetes/static-pod-certs"), address, Port, services, logDir),
+		"--openshift-config="+resourcesDir+"/"+ConfigFile,
+		"--etcd-cafile="+resourcesDir+"/"+EtcdAuthorityFile,
+		"--etcd-certfile="+resourcesDir+"/"+EtcdClientPair+".crt",
+		"--etcd-keyfile="+resourcesDir+"/"+EtcdClientPair+".key",
+		"--etcd-prefix=kubernetes.io",
+		"--encryption-provider-config="+resourcesDir+"/"+EncryptionFile,
+		// The load balancer needs this time to notice that /readyz fails.
+		"--shutdown-delay-duration=3s",
+		"--shutdown-send-retry-after",
+		"--endpoint-reconciler-type=none",
+	))
+	return fmt.Appendf(nil, pod, revision, command, Port, RevisionDir(revision)), err
+}
+
+// Furnish gives the host with a root directory what all revisions share. These are hard links, so that all API servers
+// append to one audit log, which outlasts the hosts.
+func Furnish(root string, files Files, audit Audit) error {
+	for directory, paths := range map[string][]string{
+		logDir: {audit.Path(), audit.policy()},
+		certsDir: {
+			files.KubeAuthority(), files.TokenKey(), files.TokenPublicKey(),
+			files.Serving() + ".crt", files.Serving() + ".key", files.KubeletClient() + ".crt", files.KubeletClient() + ".key",
+		},
+	} {
+		if err := os.MkdirAll(filepath.Join(root, directory), 0o700); err != nil {
+			return err
+		}
+		for _, path := range paths {
+			if err := os.Link(path, filepath.Join(root, directory, filepath.Base(path))); err != nil && !errors.Is(err, os.ErrExist) {
+				return err
+			}
+		}
+	}
+	return nil
+}
