@@ -364,6 +364,9 @@ func (j *judge) describe() {
 	if line := j.timeline(); len(line) > 0 {
 		j.notes = append(j.notes, "what happened: "+strings.Join(line, "; "))
 	}
+	if away := j.longestAbsence(); away > 0 {
+		j.notes = append(j.notes, "a voter that came back was away for "+seconds(away)+" at most")
+	}
 	if usage := j.usage(); usage != "" {
 		j.notes = append(j.notes, usage)
 	}

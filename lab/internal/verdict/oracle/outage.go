@@ -39,3 +39,20 @@ func (j *judge) findOutages() []outage {
 func (j *judge) readOnly(at time.Duration) bool {
 	return slices.ContainsFunc(j.outages, func(o outage) bool { return o.from <= at && at <= o.to })
 }
+
+// longestAbsence is the longest time from a sample with an unhealthy voter to the next one in which it is healthy.
+func (j *judge) longestAbsence() (longest time.Duration) {
+	since := map[string]time.Duration{}
+	for _, f := range j.fresh(false) {
+		for _, m := range f.Members {
+			switch from, away := since[m.ID]; {
+			case m.Voter && !m.Healthy && !away:
+				since[m.ID] = f.MembersAt
+			case m.Healthy && away:
+				longest = max(longest, f.MembersAt-from)
+				delete(since, m.ID)
+			}
+		}
+	}
+	return longest
+}

@@ -34,3 +34,11 @@ func TestAMemberMayStartLongAfterTheScenarioStoppedIt(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLongestAbsenceOfAVoterIsNoted(t *testing.T) {
+	w := play(append(stages(), stage{12 * second, "b c D", "b c d", 2}, stage{5 * second, "b c d", "b c d", 2},
+		stage{4 * second, "b c D", "b c d", 2}, stage{5 * second, "b c d", "b c d", 2}))
+	if notes := Judge(w.Recording).Notes; !slices.Contains(notes, "a voter that came back was away for 12.0 s at most") {
+		t.Errorf("notes: %q", notes)
+	}
+}
