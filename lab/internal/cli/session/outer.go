@@ -161,7 +161,11 @@ func (s *Session) Run(ctx context.Context, show func(plane.Status)) error {
 		case <-ctx.Done():
 			// Pid 1 of the lab: the kernel kills all others with it.
 			killed := s.command.Process.Kill()
-			<-s.ended
+			ended := <-s.ended
+			// A lab that fails takes its player along, which can be noticed first.
+			if _, err := os.Stat(failureFile(s.Work)); err == nil {
+				killed = s.reason(ended)
+			}
 			return errors.Join(killed, s.listener.Close(), s.removeWork())
 		}
 	}
