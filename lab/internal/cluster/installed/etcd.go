@@ -3,6 +3,7 @@ package installed
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net"
 	"os"
@@ -100,7 +101,8 @@ func (e *Etcd) Install(ctx context.Context, host *hosts.Host, addresses []string
 		}); err != nil {
 			return fmt.Errorf("install revision %d on %s: %w", revision, host.Name, err)
 		}
-		return nil
+		scripts := filepath.Join(root, hostinit.LocalDir, "bin")
+		return errors.Join(os.MkdirAll(scripts, 0o755), install.Scripts(ctx, scripts))
 	})
 }
 

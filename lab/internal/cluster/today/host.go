@@ -13,6 +13,7 @@ import (
 
 	"github.com/openshift/library-go/pkg/crypto"
 
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hosts"
 )
 
@@ -119,7 +120,7 @@ func (e *Etcd) Install(host *hosts.Host) error {
 	}
 	for name, text := range scripts {
 		if strings.HasSuffix(name, ".sh") {
-			files["/usr/local/bin/"+name] = text
+			files[hostinit.LocalDir+"/bin/"+name] = text
 		}
 	}
 	// Each text is filled in, keys as well.

@@ -12,6 +12,9 @@ import (
 // path is the search path in hosts.
 const path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
+// LocalDir is mounted at /usr/local, which is writable as on RHCOS.
+const LocalDir = "/var/usrlocal"
+
 // devices of the machine that programs need; none gives access to hardware.
 var devices = []string{"null", "zero", "full", "random", "urandom", "tty"}
 
@@ -39,8 +42,7 @@ func prepareRoot(root string) error {
 			return err
 		}
 	}
-	// As on RHCOS, /usr/local is writable and lives in /var.
-	local := filepath.Join(root, "var/usrlocal")
+	local := filepath.Join(root, LocalDir)
 	if err := os.MkdirAll(filepath.Join(local, "bin"), 0o755); err != nil {
 		return fmt.Errorf("prepare root: %w", err)
 	}
