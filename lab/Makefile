@@ -41,7 +41,7 @@ test: ## Run the tests that start nothing
 # other. SEED plays the same choices again.
 SEED ?= 1
 FULL_SEEDS ?= 1 2 3
-# SHORT takes 13 minutes on 2 cores; with more, .ci/run would exceed its hour on a new machine.
+# With more in SHORT, .ci/run would exceed its hour on a new machine.
 # REPEATED is played with every one of FULL_SEEDS, the others with SEED.
 SHORT := replace-one dead-host operator-killed restore rotate-signer
 FURTHER := replace-three-at-once learner-host-dies two-drains-no-deadlock two-voters-left-no-drain
@@ -56,7 +56,7 @@ demo: operator build ## Install a cluster and replace a machine under load, watc
 	../bin/etcdlab run --brief replace-one
 
 .PHONY: test-lab
-test-lab: operator build lint test ## Check the sources, run the tests that start nothing, and play the short scenarios with the operator (13 minutes once built)
+test-lab: operator build lint test ## Check the sources, run the tests that start nothing, and play the short scenarios with the operator
 	../bin/etcdlab run --seed $(SEED) $(SHORT)
 
 .PHONY: test-lab-further

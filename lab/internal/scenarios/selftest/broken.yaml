@@ -743,3 +743,31 @@
         return
       }
   breaks: wait until healthyVoters == 3 and revision > 100
+- scenario: api-servers-follow
+  rule: R14.3
+  about: certificates are issued from a new signer before the API servers trust it
+  changes:
+  - function: pkg/decide/certificates.draft.trustsNewest
+    begin: return true
+  breaks: writes go on
+- scenario: api-servers-recover
+  rule: R17.3
+  about: revisions go on from the last one that the restored API servers know
+  changes:
+  - function: pkg/operator/revisions.revision.skipNumbers
+    begin: return false, nil
+  breaks: wait until healthyVoters == 3 and revision > 100
+- scenario: manual-routine
+  rule: R20.2
+  about: every install overrides a hold
+  changes:
+  - function: pkg/decide/rollout.draft.overridesHold
+    begin: return true
+  breaks: all(revisions, .current == 1)
+- scenario: manual-recovery
+  rule: R17.9
+  about: no progress is reported while a restored cluster grows back
+  changes:
+  - function: pkg/observe.Etcd.GrowsBack
+    begin: return false
+  breaks: EtcdRestoreProgressing

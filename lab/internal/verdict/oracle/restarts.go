@@ -153,7 +153,11 @@ func (j *judge) revisions() {
 const wakes = "etcd-member wake"
 
 // settings are in the names of steps that change what the etcd pods are made from.
-var settings = []string{"edit Etcd ", "edit APIServer ", "delete Secret etcd-signer", "kubectl delete secret -n openshift-etcd etcd-signer", "kubectl delete secrets --all -n openshift-etcd", wakes, restores, scriptRestores, quorumRestores, "operator.environment", "former-operator come-back", "tests-ext run-suite"}
+var settings = append([]string{
+	"edit Etcd ", "edit APIServer ", "oc patch etcd cluster", "etcd cluster etcd.openshift.io/",
+	"delete Secret etcd-signer", "kubectl delete secret -n openshift-etcd etcd-signer", "kubectl delete secrets --all -n openshift-etcd",
+	"etcd.openshift.io/new-signer=", wakes, "operator.environment", "former-operator come-back", "del(.spec.overrides", "tests-ext run-suite",
+}, restores...)
 
 // countSteps counts the steps so far that have one of the texts in their names.
 func (j *judge) countSteps(until time.Duration, texts ...string) int {

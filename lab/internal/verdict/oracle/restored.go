@@ -10,14 +10,14 @@ import (
 )
 
 // One of these is in the name of a step that begins a new cluster.
-const restores, scriptRestores, quorumRestores = "etcd-member restore", "cluster-restore.sh", "etcd-member quorum-restore"
+var restores = []string{"etcd-member restore", "cluster-restore.sh", "etcd-member quorum-restore", "quorum-restore.sh", "undo-restore.sh"}
 
 // sinceRestore returns what was recorded since the last restore, and whether there was one: with it another cluster begins, from
 // one member and with older data. Writes without an answer may still be done after it.
 func sinceRestore(r history.Recording) (history.Recording, bool) {
 	var from time.Duration
 	for _, s := range r.Steps {
-		if (strings.Contains(s.Name, restores) || strings.Contains(s.Name, scriptRestores) || strings.Contains(s.Name, quorumRestores)) && s.Failed == "" {
+		if slices.ContainsFunc(restores, func(name string) bool { return strings.Contains(s.Name, name) }) && s.Failed == "" {
 			from = s.To
 		}
 	}
