@@ -46,7 +46,7 @@ func (c *controller) bringBinary(ctx context.Context, p *pass.Pass, r *pass.Resu
 	i := slices.IndexFunc(view.SortedNodes, func(node *facts.Node) bool {
 		last := newest(pods, string(node.Name))
 		has := last != nil && c.isOfThisBuild(last) && c.isEvidence(p, last)
-		return !has && !node.Deleting && rollout.MayTakeBinary(view, node.Name) && !c.isOfFormerOperator(node.Etcd.Revision)
+		return !has && !isLeaving(view, node) && rollout.MayTakeBinary(view, node.Name) && !c.isOfFormerOperator(node.Etcd.Revision)
 	})
 	if i < 0 {
 		return

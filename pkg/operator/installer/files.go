@@ -59,7 +59,7 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 	}
 	for i := range p.Snapshot.Nodes {
 		node := &p.Snapshot.Nodes[i]
-		if !node.ControlPlane || !node.Ready.Holds() || node.Deleting || !node.Etcd.Present.Holds() {
+		if !node.ControlPlane || !node.Ready.Holds() || isLeaving(view, node) || !node.Etcd.Present.Holds() {
 			continue
 		}
 		if c.isOfFormerOperator(node.Etcd.Revision) {
@@ -98,6 +98,16 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 		r.Again = err == nil
 		return
 	}
+}
+
+// isLeaving reports whether a node is being deleted, or its Machine is and hosts no member. A new pod would prolong its drain.
+func isLeaving(view *facts.View, node *facts.Node) bool {
+	machine, _ := view.MachineOfNode(node)
+	if node.Deleting || machine == nil || !machine.Deleting {
+		return node.Deleting
+	}
+	hosting, _ := view.Hosting(machine)
+	return hosting == facts.False
 }
 
 func filesName(pod *corev1.Pod) string { return appFiles + "-" + pod.Spec.NodeName }

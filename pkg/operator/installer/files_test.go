@@ -189,6 +189,20 @@ func TestAVoterThatQuorumNeedsIsNotRestartedForANewAddress(t *testing.T) {
 	h.expect("when it is back", appFiles, "node-b")
 }
 
+// R13.10, R13.11
+func TestADeletedMachineGetsNoPodsOnceItsMemberIsRemoved(t *testing.T) {
+	h := newHosts(t)
+	h.edits = []factstest.Edit{factstest.Deleting(factstest.B)}
+	h.issue("node-b", "renewed")
+	h.expect("while it hosts a member", appFiles, "node-b")
+
+	h.edits = append(h.edits, factstest.MemberGone(factstest.B), factstest.Desired(2))
+	h.issue("node-b", "renewed again")
+	h.expect("files after the removal", appFiles)
+	h.OperatorImage = "next"
+	h.expect("a build after the removal", appBinary, "node-a", "node-c")
+}
+
 // R4.9
 func TestClusterAPIDrainsSkipThePodsThatAreCreatedAgain(t *testing.T) {
 	h := newHosts(t)
