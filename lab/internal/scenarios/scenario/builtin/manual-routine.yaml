@@ -211,7 +211,7 @@ steps:
     - |
       oc get pods -n openshift-etcd -l app=etcd -o yaml >pods.yaml
       grep -c 'name: etcd-master-' pods.yaml | grep -x 3
-      if grep -q etcd-member pods.yaml; then exit 1; fi
+      if grep -q etcd-host pods.yaml; then exit 1; fi
     within: 12m
 - wait:
     until: healthyVoters == 3 and all(revisions, .current == revision and .target == 0)
