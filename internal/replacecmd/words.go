@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/internal/replacement"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -37,7 +38,7 @@ func (now *reading) plan(name string) []string {
 	old, deletes := now.old.Name, slices.Contains(now.writes(), replacement.Delete)
 	add(now.Action == replacement.Create, "Create Machine %s as a copy of %s.", now.New, old)
 	add(deletes && now.New != "" && now.Dead, "Wait until Machine %s has a Ready node.", now.New)
-	add(deletes && now.New != "" && !now.Dead, "Wait until Machine %s has a healthy etcd member.", now.New)
+	add(deletes && now.New != "" && !now.Dead, "Wait until Machine %s has a healthy etcd learner or voter.", now.New)
 	add(deletes, "Delete Machine %s.", old)
 	add(now.set, "The ControlPlaneMachineSet creates a Machine from its template.")
 	add(now.Dead, "The old node has no healthy voter. The operator removes its member, if it has one, and then adds the new one.")
@@ -94,6 +95,10 @@ func (now *reading) operatorSays() (lines []string) {
 			return nil
 		}
 	}
+	// The document lags behind. If it is about other members, it would contradict the lines before.
+	if now.view.MemberList.Holds() && !sameMembers(document.Members, now.view.Members) {
+		return nil
+	}
 	if m := document.Membership; m.Message != "" && m.Reason != string(reason.MembershipAsExpected) {
 		lines = append(lines, "Operator: "+m.Message)
 	}
@@ -110,4 +115,10 @@ func (now *reading) operatorSays() (lines []string) {
 		}
 	}
 	return lines
+}
+
+func sameMembers(published []explain.Member, read []facts.Member) bool {
+	return len(published) == len(read) && !slices.ContainsFunc(read, func(r facts.Member) bool {
+		return !slices.ContainsFunc(published, func(p explain.Member) bool { return p.MemberID == r.ID.String() && p.Voting != r.Learner })
+	})
 }
