@@ -357,6 +357,18 @@ func TestALongLogKeepsItsCountsInBoundedMemory(t *testing.T) {
 	}
 }
 
+func TestThePodOfARemovedNodeIsNoFinding(t *testing.T) {
+	replaced := func(e *Evidence) { e.Members, e.Health, e.Statuses = e.Members[:3], e.Health[:3], e.Statuses[:3] }
+	gone := func(e *Evidence) { e.Nodes, e.Machines = e.Nodes[:3], e.Machines[:3] }
+	crashed := exited(3, "Error", 1, time.Minute, day)
+	if !Diagnose(healthy(addHost, crashed, replaced)).Has("Restarted") {
+		t.Error("the restart is not reported while the Node exists")
+	}
+	if r := Diagnose(healthy(addHost, crashed, replaced, gone)); r.Has("Restarted") {
+		t.Errorf("findings: %+v", r.Findings)
+	}
+}
+
 func TestATimelineHasEachRestartOnce(t *testing.T) {
 	r := Diagnose(healthy(exited(0, "Error", 1, time.Hour, day), exited(1, "Error", 1, time.Hour, day), logged(Restart, 1, 59*time.Minute, 0)))
 	for i, want := range []int{1, 1, 0} {

@@ -139,7 +139,7 @@ func logEvents(c *cluster) []Finding {
 				f.Message = fmt.Sprintf("%s on %s: %d in the last hour", rule.what, troubled[0], now)
 			}
 		case now > 0:
-			f.Message, f.Remedy = rule.what+" on "+and(f.Members)+": too few in the last hour to be a risk", noActionNow
+			f.Message, f.Remedy = rule.what+" on "+and(f.Members)+": too rare in the last hour to be a risk", noActionNow
 		default:
 			f.Message, f.Remedy = "in the past: "+rule.what+" on "+and(f.Members)+", none since "+stamp(all.Last), noActionNow
 		}

@@ -187,12 +187,20 @@ func lastExit(s *corev1.ContainerStatus) (*corev1.ContainerStateTerminated, time
 	return exit, exit.FinishedAt.Time
 }
 
+// removed reports whether a node has neither a Node nor a voter any more. Its pods and Secrets can outlast it.
+func (c *cluster) removed(node string) bool {
+	return c.read(SourceNodes) && c.listed && c.node(node) == nil && !c.hostsVoter(node)
+}
+
 // restarts gives one finding for each pod, about its worst container. A reboot restarts every container once.
 func restarts(c *cluster) []Finding {
 	var found []Finding
 	for _, pod := range c.etcdPods() {
 		var worst Finding
 		node := pod.Spec.NodeName
+		if c.removed(node) {
+			continue
+		}
 		for _, s := range slices.Concat(pod.Status.ContainerStatuses, pod.Status.InitContainerStatuses) {
 			f := c.restart(pod, &s)
 			if f.Code == "" {

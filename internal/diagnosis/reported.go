@@ -87,7 +87,7 @@ func conditions(c *cluster) []Finding {
 			f.Severity = Info
 		}
 		if f.Severity == Info {
-			f.Remedy = "nothing, unless it lasts"
+			f.Remedy = "if it lasts, do what the message says"
 		}
 		if outdated {
 			f.Remedy = "resolve the findings above first, and follow no advice in this message: it may be older than they are"
@@ -159,11 +159,11 @@ func certificates(c *cluster) []Finding {
 	return found
 }
 
-// ofRemovedNode reports whether a Secret is left over from a node that has neither a Node nor a member any more.
+// ofRemovedNode reports whether a Secret is left over from a removed node.
 func (c *cluster) ofRemovedNode(secret string) bool {
 	for _, prefix := range []string{"etcd-peer-", "etcd-serving-metrics-", "etcd-serving-"} {
 		if node, is := strings.CutPrefix(secret, prefix); is {
-			return c.read(SourceNodes) && c.listed && c.node(node) == nil && !c.hostsVoter(node)
+			return c.removed(node)
 		}
 	}
 	return false
