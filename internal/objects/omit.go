@@ -10,7 +10,7 @@ import (
 
 // Why an object is left out.
 const (
-	remade      = "Left out, since controllers make them again"
+	remade      = "Left out, since controllers created them and will create them again"
 	ownedSecret = "Left out, since their operators make these Secrets again, possibly with new passwords"
 	finished    = "Left out, since they had finished and would run again"
 	deleting    = "Left out, since they were being deleted"

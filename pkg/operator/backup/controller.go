@@ -94,12 +94,13 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 		c.asked = now
 		c.askAll(ctx, hosts)
 	}
-	var lines []string
+	var lines, unread []string
 	var last time.Time
 	c.history, c.offsite = nil, c.offsiteCondition(nodes)
 	for _, node := range nodes {
 		status, known := c.reported[node]
 		if !known {
+			unread = append(unread, string(node)+": has not reported yet")
 			continue
 		}
 		made, proved := "none", cmp.Or(status.Trial.Proved, "none")
@@ -122,11 +123,11 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 			r.Findings = append(r.Findings, pass.Say(late)...)
 		}
 	}
-	c.current.Message = strings.Join(lines, "\n")
+	c.current.Message = strings.Join(append(lines, unread...), "\n")
 	switch {
 	case len(r.Findings) > 0:
 		c.current.Status, c.current.Reason = operatorv1.ConditionFalse, r.Findings[0].Reason
-	case len(lines) == len(nodes):
+	case len(unread) == 0:
 		c.current.Status, c.current.Reason = operatorv1.ConditionTrue, "AsExpected"
 	default:
 		c.current.Status, c.current.Reason = operatorv1.ConditionUnknown, "NotRead"

@@ -86,7 +86,8 @@ const a, b, c = factstest.A, factstest.B, factstest.C
 func TestAConditionNamesTheLastGoodBackupOfEachNode(t *testing.T) {
 	h := newHarness(t)
 	h.after(0, a, b)
-	h.want(current, operatorv1.ConditionUnknown, "", string(a.Node())+": last good backup 00_00, last test restore of-the-night")
+	h.want(current, operatorv1.ConditionUnknown, "", string(a.Node())+": last good backup 00_00, last test restore of-the-night",
+		string(c.Node())+": has not reported yet")
 	h.after(pace, a, b, c)
 	h.want(current, operatorv1.ConditionTrue, "", string(c.Node())+": last good backup 00_01")
 	h.want(degraded, operatorv1.ConditionFalse, "")
