@@ -11,7 +11,8 @@ import (
 // printLoss says what the restored data lack. Each change raises the revision by one.
 func (r *restoring) printLoss() {
 	newest := max(r.newest, r.contents.Revision)
-	if lost := newest - r.contents.Revision; lost < margin {
+	// A restore counts its margin from a recorded revision, so the data that it set aside can be a little less than that behind.
+	if lost := newest - r.contents.Revision; lost < margin/2 {
 		fmt.Fprintf(r.Out, "At most %d changes are lost: the newest revision that a host has recorded is %d.", lost, newest)
 	} else {
 		fmt.Fprint(r.Out, "All changes since this backup are lost. They cannot be counted, since an earlier restore has skipped revisions.")

@@ -1,0 +1,23 @@
+package restore
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+)
+
+func TestRevisionsThatARestoreSkippedAreNotCountedAsLost(t *testing.T) {
+	for newest, want := range map[int64]string{
+		5007:          "At most 7 changes are lost",
+		4800 + margin: "cannot be counted",
+		9000 + margin: "cannot be counted",
+	} {
+		var said strings.Builder
+		r := restoring{Config: Config{Out: &said}, contents: backup.Contents{Revision: 5000}, newest: newest}
+		r.printLoss()
+		if !strings.Contains(said.String(), want) {
+			t.Errorf("newest revision %d: %q is missing in %q", newest, want, &said)
+		}
+	}
+}
