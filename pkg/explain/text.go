@@ -357,8 +357,8 @@ func (p *page) facts(e *Explanation) {
 	p.say("  Machine API       ", f.MachineAPI)
 	p.say("  voters            ", voters)
 	p.say("  bootstrap         ", word(f.BootstrapComplete, "complete", "not complete"))
-	p.say("  revisions         ", word(f.RolloutStable, "all remaining nodes run the latest", "being rolled out"))
-	p.say("  etcd-endpoints    ", word(f.EndpointsMatch, "names the voters", "does not name the voters"))
+	p.say("  revisions         ", word(f.RolloutStable, "the latest is rolled out", "being rolled out"))
+	p.say("  etcd-endpoints    ", word(f.EndpointsMatch, "matches the voters", "does not match the voters"))
 	if f.Backups != "" {
 		p.say("  backups           ", string(f.Backups))
 	}
