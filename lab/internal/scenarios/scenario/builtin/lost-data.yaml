@@ -9,6 +9,7 @@ deadline: 12m
 always:
 - name: the other two stay healthy
   that: healthyVoters >= 2
+  grace: 5s # an election, if the leader is the one that is wiped
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
