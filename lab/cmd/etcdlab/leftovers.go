@@ -9,6 +9,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/session"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/preflight"
 )
 
 const (
@@ -43,6 +44,35 @@ func disposed(folder string) error {
 	}
 	if err := os.Remove(filepath.Join(folder, disposable)); err != nil {
 		return fmt.Errorf("remove the hosts' disks: %w", err)
+	}
+	return nil
+}
+
+// removeDisks keeps the logs of a lab and its hosts, and removes what is large or secret.
+func removeDisks(work string) error {
+	failures := []error{keepHostLogs(work)}
+	for _, name := range []string{"hosts", "private-etcd", "bin", "certs", "kubeconfig", "tmp"} {
+		if err := preflight.RemoveAll(filepath.Join(work, name)); err != nil {
+			failures = append(failures, fmt.Errorf("remove the hosts' disks: %w", err))
+		}
+	}
+	return errors.Join(failures...)
+}
+
+// keepHostLogs moves /var/log of each host to log/HOST.
+func keepHostLogs(work string) error {
+	hosts, err := os.ReadDir(filepath.Join(work, "hosts"))
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	for _, host := range hosts {
+		logs := filepath.Join(work, "hosts", host.Name(), "root/var/log")
+		if _, missing := os.Lstat(logs); missing == nil {
+			err = errors.Join(err, os.Rename(logs, filepath.Join(work, "log", host.Name())))
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("keep the hosts' logs: %w", err)
 	}
 	return nil
 }

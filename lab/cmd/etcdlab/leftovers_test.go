@@ -41,7 +41,7 @@ func TestTheDisksOfAKilledLabGoWithTheNextOneAndItsLogsStay(t *testing.T) {
 			temporary := t.TempDir()
 			folder := filepath.Join(temporary, test.run, "1-replace-one")
 			disk, key, log := filepath.Join(folder, "lab/hosts/master-0/root/data"), filepath.Join(folder, "lab/tmp/tls.key"), filepath.Join(folder, "lab/log/operator.log")
-			for _, path := range []string{disk, key, log} {
+			for _, path := range []string{disk, key, log, filepath.Join(folder, "lab/hosts/master-0/root/var/log/kubelet.log")} {
 				put(t, path, "x")
 			}
 			if test.note != "" {
@@ -55,6 +55,9 @@ func TestTheDisksOfAKilledLabGoWithTheNextOneAndItsLogsStay(t *testing.T) {
 			}
 			if !there(log) {
 				t.Error("the log is gone")
+			}
+			if test.gone && !there(filepath.Join(folder, "lab/log/master-0/kubelet.log")) {
+				t.Error("the host's log is gone")
 			}
 			if test.gone && there(filepath.Join(folder, disposable)) {
 				t.Error("the note about it is still there")

@@ -25,7 +25,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/view"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/plane"
-	"github.com/openshift/cluster-etcd-operator/lab/internal/host/preflight"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/player"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/selftest"
@@ -468,16 +467,6 @@ func judge(folder string, options runOptions) (oracle.Verdict, error) {
 	}
 	fmt.Printf("   report in %s\n", page)
 	return verdict, nil
-}
-
-// removeDisks keeps the logs of a lab and removes what is large or secret.
-func removeDisks(work string) error {
-	for _, name := range []string{"hosts", "private-etcd", "bin", "certs", "kubeconfig", "tmp"} {
-		if err := preflight.RemoveAll(filepath.Join(work, name)); err != nil {
-			return fmt.Errorf("remove the hosts' disks: %w", err)
-		}
-	}
-	return nil
 }
 
 // performance is one scenario being played in a lab.
