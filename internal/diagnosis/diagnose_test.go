@@ -367,6 +367,9 @@ func TestThePodOfARemovedNodeIsNoFinding(t *testing.T) {
 	if r := Diagnose(healthy(addHost, crashed, replaced, gone)); r.Has("Restarted") {
 		t.Errorf("findings: %+v", r.Findings)
 	}
+	if !Diagnose(healthy(addHost, crashed, replaced, gone, unread(SourceNodes))).Has("Restarted") {
+		t.Error("the restart is not reported although the Nodes could not be read")
+	}
 }
 
 func TestATimelineHasEachRestartOnce(t *testing.T) {

@@ -87,7 +87,7 @@ func conditions(c *cluster) []Finding {
 			f.Severity = Info
 		}
 		if f.Severity == Info {
-			f.Remedy = "if it lasts, do what the message says"
+			f.Remedy = "if it lasts, " + f.Remedy
 		}
 		if outdated {
 			f.Remedy = "resolve the findings above first, and follow no advice in this message: it may be older than they are"
