@@ -856,7 +856,7 @@ var Entries = []Entry{
 		Unblock: "check the API server's health and the operator's RBAC; the error is in the EtcdMembersControllerDegraded " +
 			"condition", DegradedAfter: 10 * time.Minute},
 	{Reason: WaitingForUpgrade, Rule: R7_5, Group: "Guard",
-		Message: "an upgrade of the operator is in progress, so guard pods are kept and the PodDisruptionBudget is not lowered",
+		Message: "the operator is being installed or upgraded, so guard pods are kept and the PodDisruptionBudget is not lowered",
 		Unblock: "wait for the upgrade (`oc get clusteroperator etcd`); if it is waiting for a cordoned node, stop that drain and " +
 			"uncordon the node"},
 	{Reason: DrainsWaitForInstall, Rule: R8_2, Group: "Guard",
@@ -1032,7 +1032,7 @@ var Entries = []Entry{
 		Unblock: "check `chronyc tracking` on the control-plane nodes; if the clocks are right, see docs/certificates-expired.md", DegradedAfter: AtOnce},
 	{Reason: SignerWaitsForTrust, Rule: R14_3, Group: "Certificates",
 		Message: "the rotation of the {subject} CA is waiting until {other} trusts the current CAs",
-		Unblock: "see the InstallerControllerProgressing condition and " +
+		Unblock: "wait for the rollouts; if it lasts, see the InstallerControllerProgressing condition and " +
 			"`oc get clusteroperator kube-apiserver openshift-apiserver authentication`; if a node is lost, see " +
 			"docs/replace-machine.md#if-the-old-host-is-dead"},
 	{Reason: SignerWaitsForOther, Rule: R14_3, Group: "Certificates",
@@ -1043,7 +1043,7 @@ var Entries = []Entry{
 		Unblock: Nothing},
 	{Reason: WaitingForTrust, Rule: R14_3, Group: "Certificates",
 		Message: "certificates are issued from the new {subject} CA once {other} trusts it",
-		Unblock: "see the InstallerControllerProgressing condition and " +
+		Unblock: "wait for the rollouts; if it lasts, see the InstallerControllerProgressing condition and " +
 			"`oc get clusteroperator kube-apiserver openshift-apiserver authentication`; if a node is lost, see " +
 			"docs/replace-machine.md#if-the-old-host-is-dead"},
 	{Reason: RestoreWaitsForTrust, Rule: R14_9, Group: "Certificates",
@@ -1054,7 +1054,7 @@ var Entries = []Entry{
 			"docs/replace-machine.md#if-the-old-host-is-dead", DegradedAfter: 60 * time.Minute},
 	{Reason: WaitingForServedCertificate, Rule: R14_4, Group: "Certificates",
 		Message: "the next node gets its certificates once etcd on node {subject} serves its new certificate",
-		Unblock: "check `oc describe pod -n openshift-etcd etcd-host-files-{subject}`"},
+		Unblock: "wait; if it lasts, check `oc describe pod -n openshift-etcd etcd-host-files-{subject}`"},
 	{Reason: CertificatesWaitForVoter, Rule: R14_4, Group: "Certificates",
 		Message: "the next node gets its certificates once the voter on node {subject} is healthy",
 		Unblock: "check `oc describe pod -n openshift-etcd etcd-{subject}`"},
