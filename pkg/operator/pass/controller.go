@@ -16,6 +16,10 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
+// statusTimeout bounds a write of conditions, during which the controller cannot act (rule R9.2). A busy API server has
+// taken half a minute when all controllers wrote to the etcd resource at once.
+const statusTimeout = 10 * time.Second
+
 // Controller is one function of a pass. New does the rest, which is the same for all controllers.
 type Controller struct {
 	// Name is also the controller's name among the managers of fields.
@@ -124,6 +128,8 @@ func (r *runner) sync(ctx context.Context, syncContext factory.SyncContext) erro
 		syncContext.Queue().AddAfter(factory.DefaultQueueKey, wait)
 		return nil
 	}
+	ctx, cancel := context.WithTimeout(ctx, statusTimeout)
+	defer cancel()
 	if err := r.Client.ApplyOperatorStatus(ctx, r.Name, applied(r.conditions)); err != nil {
 		return fmt.Errorf("write conditions of %s: %w", r.Name, err)
 	}

@@ -328,6 +328,31 @@ func TestAnAPIServerThatHangsHoldsNoControllerUp(t *testing.T) {
 	})
 }
 
+// slowStatus does not answer a write of the status for a minute, the API server's own limit.
+type slowStatus struct{ v1helpers.OperatorClient }
+
+func (slowStatus) ApplyOperatorStatus(ctx context.Context, _ string, _ *applyoperatorv1.OperatorStatusApplyConfiguration) error {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	<-ctx.Done()
+	return ctx.Err()
+}
+
+func TestASlowWriteOfConditionsDelaysTheNextActionByTenSecondsAtMost(t *testing.T) {
+	inBench(t, operatorv1.Managed, func(b *bench) {
+		b.Client = slowStatus{b.client}
+		b.source.Publish(pass.Pass{})
+		b.result = pass.Result{Progress: pass.Say(waiting)}
+		began := time.Now()
+		if err := b.sync(b.Context(), b.context); err == nil || time.Since(began) != 10*time.Second {
+			t.Errorf("after %s: %v", time.Since(began), err)
+		}
+		b.Client = b.client
+		b.again()
+		b.want("Progressing", yes, string(reason.WaitingForReplacementVoter))
+	})
+}
+
 func text(err error) string {
 	if err == nil {
 		return ""
