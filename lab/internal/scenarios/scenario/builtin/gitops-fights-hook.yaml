@@ -5,7 +5,7 @@ victims: [fought]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [master-3]
-deadline: 6m
+deadline: 8m
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
@@ -18,7 +18,8 @@ steps:
 - hold-boot: {host: master-3}
 - create: {machine: master-3}
 - fight: {machine: $fought, as: gitops-sync, every: 3s, for: 32s}
-- fight: {machine: master-3, as: other-sync, every: 200ms, for: 32s}
+# It lasts until the new host has booted and pulled its images.
+- fight: {machine: master-3, as: other-sync, every: 200ms, for: 100s}
 - wait:
     until: condition("MachineDeletionHooksControllerDegraded").status == "True" and condition("MachineDeletionHooksControllerDegraded").reason == "HookStripped"
     within: 40s
@@ -30,17 +31,18 @@ steps:
     until: node("master-3").ready
     within: 30s
 # Its pod waits to be let in; nobody lets it.
+- expect:
+    condition: {type: ClusterMemberControllerProgressing, status: "True", reason: WaitingForHook, contains: master-3}
+    within: 1m
 - hold:
     that: learners == 0 and voters == 3
     for: 20s
-- expect:
-    condition: {type: ClusterMemberControllerProgressing, status: "True", reason: WaitingForHook, contains: master-3}
 - run:
     command: [sh, -c, 'kubectl -n openshift-machine-api get events -o custom-columns=T:.type,O:.involvedObject.name,C:.count,M:.message | grep "^Warning *$fought " > told; cat told; test "$$(wc -l < told) $$(cut -c1-200 told | tr -s " " | cut -d" " -f3)" = "1 1"']
-# The fights are over now, and what was wanted comes to be.
+# The fights end, and the hooks return after the backoff.
 - wait:
     until: all(machines, .hooked)
-    within: 2m
+    within: 3m
 - wait:
     until: member("master-3").voter
     within: 2m

@@ -17,8 +17,9 @@ steps:
     until: revision == 2
     within: 30s
 - terminate: {host: $dead}
+# If the leader died, the others are unhealthy until they have elected another.
 - wait:
-    until: not member("$dead").healthy
+    until: not member("$dead").healthy and any(members, .leader and .healthy) and healthyVoters == 2
     within: 30s
 - hold:
     that: healthyVoters == 2
