@@ -147,7 +147,7 @@ tools: lab-parts ## Build the etcd that tests run into bin/tools/
 demo: ## Replace a machine under load on the local control plane, watch it, and judge what happened
 lab: ## Start the local control plane with the operator, and show it until Ctrl-C
 test-lab: ## Play the short scenarios on the local control plane with the operator
-test-lab-further: ## Play four further replacements and drains on the local control plane
+test-lab-further: ## Play further replacements, drains and a CA rotation on the local control plane
 test-lab-full: ## Play every scenario, six of them with three seeds, and test the local control plane itself
 selftest: ## Break the operator's rules, one at a time, and see that the scenarios notice
 campaign: ## Play random walks of faults on the local control plane for half an hour

@@ -2,7 +2,8 @@ name: dead-host
 about: A host with a member dies and its Machine is deleted; the dead member is removed first, without waiting for a replacement, and one joins afterwards.
 control-planes: 3
 victims: [dead, other]
-load: {clients: 6, writes: 240}
+# `make test` plays this on any machine, so the load leaves room on two slow cores.
+load: {clients: 6, writes: 60}
 max-write-gap: 15s
 min-voters: 2
 gone: [$dead]

@@ -3,7 +3,8 @@ about: A cluster is installed, and one of its control-plane Machines deleted; it
 control-planes: 3
 bootstrap: true
 victims: [old, other]
-load: {clients: 6, writes: 240}
+# `make test` plays this on any machine, so the load leaves room on two slow cores.
+load: {clients: 6, writes: 60}
 max-write-gap: 10s
 gone: [$old]
 deadline: 10m

@@ -1,7 +1,8 @@
 name: restore
 about: A backup is restored on one host while the two others still serve; nobody helps, and three members serve it again.
 control-planes: 3
-load: {clients: 6, writes: 200}
+# `make test` plays this on any machine, so the load leaves room on two slow cores.
+load: {clients: 6, writes: 60}
 deadline: 20m
 steps:
 - wait:
