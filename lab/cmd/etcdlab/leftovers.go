@@ -50,7 +50,11 @@ func disposed(folder string) error {
 
 // removeDisks keeps the logs of a lab and its hosts, and removes what is large or secret.
 func removeDisks(work string) error {
-	failures := []error{keepHostLogs(work)}
+	// The verdict does not need these logs.
+	if err := keepHostLogs(work); err != nil {
+		fmt.Fprintln(os.Stderr, "etcdlab: warning:", err)
+	}
+	var failures []error
 	for _, name := range []string{"hosts", "private-etcd", "bin", "certs", "kubeconfig", "tmp"} {
 		if err := preflight.RemoveAll(filepath.Join(work, name)); err != nil {
 			failures = append(failures, fmt.Errorf("remove the hosts' disks: %w", err))
