@@ -32,8 +32,9 @@ func Unfit(v *facts.View) (Action, string) {
 		return Blocked, "the etcd member list could not be read; run `oc etcd explain`, and see docs/restore.md if " +
 			"quorum is lost"
 	case v.HealthyVoters < facts.Quorum(v.Voters):
-		return Blocked, fmt.Sprintf("etcd has no quorum: %d of %d voters are healthy; see docs/restore.md",
-			v.HealthyVoters, v.Voters)
+		// One slow or failed call of etcdctl looks the same as a loss of quorum, so this must not advise a restore.
+		return Blocked, fmt.Sprintf("%d of %d voters are known to be healthy, fewer than a quorum; if that lasts, "+
+			"run `oc etcd explain`", v.HealthyVoters, v.Voters)
 	case v.VotersAgree.Fails():
 		return Blocked, "the voters do not hold the same data; run `oc etcd explain`"
 	case !v.Desired.Known():

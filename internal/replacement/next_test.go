@@ -100,7 +100,12 @@ func TestTheNextStep(t *testing.T) {
 		"growing":   {ft.Desired(5), both(Blocked, "5 voters are desired")},
 		"shrinking": {ft.Voter(ft.D, ft.E), [2]want{{Blocked, "3 voters are desired"}, {Blocked, ""}}},
 
-		"no quorum":            {all(dead(ft.A), dead(ft.B)), both(Blocked, "no quorum")},
+		"no quorum": {all(dead(ft.A), dead(ft.B)), both(Blocked, "fewer than a quorum")},
+		"no health is known": {func(w *ft.World) {
+			for i := range w.Members {
+				w.Members[i].Health = facts.HealthUnknown
+			}
+		}, both(Blocked, "0 of 3 voters are known to be healthy")},
 		"no member list":       {noList, both(Blocked, "member list")},
 		"the data differs":     {differ, both(Blocked, "same data")},
 		"no Machine API":       {ft.NoMachineAPI(), both(Refuse, "without-the-machine-api")},

@@ -107,7 +107,13 @@ func conditions(p *pass.Pass, degraded, _ []pass.Line) []operatorv1.OperatorCond
 	}
 	slow := pass.Condition(diskSlow, pass.Say(found...))
 	if len(found) == 0 && unknown {
-		slow = pass.Condition(diskSlow, pass.Say(reason.Finding{Reason: reason.SyncTimesUnknown}))
+		f := reason.Finding{Reason: reason.SyncTimesUnknown}
+		lines := pass.Say(f)
+		if p.Etcd.GrowsBack() {
+			// Members that have just joined report nothing yet (rule R17.9).
+			lines[0].Text = f.Message()
+		}
+		slow = pass.Condition(diskSlow, lines)
 		slow.Status = operatorv1.ConditionUnknown
 	}
 	return []operatorv1.OperatorCondition{pass.Condition(Name+"Degraded", degraded), slow}

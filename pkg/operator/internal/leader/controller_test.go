@@ -245,3 +245,14 @@ func TestTheConditionNamesEachSlowDisk(t *testing.T) {
 		s.want(0)
 	})
 }
+
+func TestUnknownSyncTimesHaveNoRemedyWhileARestoredClusterGrowsBack(t *testing.T) {
+	for _, stalled := range []bool{false, true} {
+		p := pass.Pass{Decisions: decide.About(factstest.New())}
+		p.Etcd.Restore = observe.Found(&observe.Restore{Healthy: 2, Desired: 3, Stalled: stalled})
+		got := conditions(&p, nil, nil)[1]
+		if got.Status != operatorv1.ConditionUnknown || strings.Contains(got.Message, "to unblock") != stalled {
+			t.Errorf("stalled is %t: %+v", stalled, got)
+		}
+	}
+}

@@ -32,6 +32,10 @@ func conditions(p *pass.Pass, _, _ []pass.Line) []operatorv1.OperatorCondition {
 	var even, grown []pass.Line
 	if f := membership.EvenVoters(facts.NewView(&p.Snapshot)); f.Reason != "" {
 		even = pass.Say(f)
+		if p.Etcd.GrowsBack() {
+			// The missing members join by themselves (rule R17.9).
+			even[0].Text = f.Message()
+		}
 	}
 	if p.Snapshot.Grown {
 		grown = []pass.Line{{Reason: "Grown", Text: "etcd has grown from a single node: 3 voters are desired, although the install-config says 1"}}

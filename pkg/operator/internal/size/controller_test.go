@@ -62,3 +62,15 @@ func TestGrowthIsRemembered(t *testing.T) {
 		t.Errorf("with a cache that lacks the condition %d are desired", got)
 	}
 }
+
+func TestNoNodeIsAskedForWhileARestoredClusterGrowsBack(t *testing.T) {
+	for _, stalled := range []bool{false, true} {
+		p := pass.Pass{Decisions: decide.About(world.New(world.MemberGone(world.C)))}
+		p.Objects.Etcd = observe.Found(&operatorv1.Etcd{})
+		p.Etcd.Restore = observe.Found(&observe.Restore{Healthy: 2, Desired: 3, Stalled: stalled})
+		got := v1helpers.FindOperatorCondition(New().Conditions(&p, nil, nil), evenCondition)
+		if got.Status != operatorv1.ConditionTrue || strings.Contains(got.Message, "to unblock") != stalled {
+			t.Errorf("stalled is %t: %+v", stalled, got)
+		}
+	}
+}
