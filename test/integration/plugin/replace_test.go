@@ -238,7 +238,7 @@ func (s *stage) refusals(admin *frontDoor) {
 	s.members(ft.HostDead(ft.B, 0))
 	admin.expect(s.T, "replace node-a", 1, "voter node-b is not healthy")
 	s.members(ft.HostDead(ft.B, 0), ft.HostDead(ft.C, 0))
-	admin.expect(s.T, "replace node-b", 1, "quorum", "docs/restore.md")
+	admin.expect(s.T, "replace node-b", 1, "quorum", "fewer than a quorum")
 	s.members()
 
 	reader := s.door("reader")
