@@ -207,7 +207,11 @@ func TestBuiltinScenariosAreGood(t *testing.T) {
 			t.Errorf("%v", err)
 			continue
 		}
-		if s.Name != name || s.About == "" || s.Load.Clients < 4 || s.Load.Writes < 60 || len(s.Gone) == 0 && replaces(s) {
+		writes := 200
+		if name == "replace-one" || name == "dead-host" || name == "restore" {
+			writes = 60 // `make test` plays these on any machine.
+		}
+		if s.Name != name || s.About == "" || s.Load.Clients < 4 || s.Load.Writes < writes || len(s.Gone) == 0 && replaces(s) {
 			t.Errorf("%s: name %s, about %q, load %+v, gone %v", name, s.Name, s.About, s.Load, s.Gone)
 		}
 		if s.ControlPlanes == 1 || s.CertificatesLive > 0 || s.FormerOperator || s.Bootstrap && !replaces(s) {
