@@ -29,6 +29,8 @@ const (
 	// startLimit is how long a node may be without the pod that was installed. It is less than the time after which
 	// library-go's MissingStaticPodController is Degraded.
 	startLimit = 2 * time.Minute
+	// finishLimit is how long after its etcd pod an installer pod may be reported as finished.
+	finishLimit = 30 * time.Second
 	// installLimit is how long an installer pod may take.
 	installLimit = 5 * time.Minute
 )
@@ -232,8 +234,24 @@ func (w *planner) deleteLeftovers() {
 func (w *planner) isAllowed(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(w.Statuses, func(s operatorv1.NodeStatus) bool {
 		answer := w.permission(s.NodeName).Answer
-		return nameOf(&s, w.latest) == pod.Name && (answer == rollout.MayStart || answer == rollout.MayGoOn)
+		return nameOf(&s, w.latest) == pod.Name && (answer == rollout.MayStart || answer == rollout.MayGoOn || w.isFinishing(pod))
 	})
+}
+
+// isFinishing: the kubelet reports the etcd pod that an installer pod of the latest revision wrote, but not yet that the
+// installer has exited. It is the record of the host's files: without it, two more pods would install them again.
+func (w *planner) isFinishing(installer *corev1.Pod) bool {
+	node := installer.Spec.NodeName
+	if w.latest == 0 || w.runningRevision(node) != w.latest {
+		return false
+	}
+	started := w.pod("etcd-" + node).CreationTimestamp
+	late := started.Add(finishLimit)
+	if started.Before(&installer.CreationTimestamp) || !w.now.Before(late) {
+		return false
+	}
+	w.passAt(late)
+	return true
 }
 
 func (w *planner) say(about, format string, arguments ...any) {

@@ -61,8 +61,10 @@ func down(pod corev1.Pod) corev1.Pod {
 }
 
 // later is a pod that began a moment ago.
-func later(pod corev1.Pod) corev1.Pod {
-	pod.CreationTimestamp = metav1.NewTime(now.Add(-time.Minute))
+func later(pod corev1.Pod) corev1.Pod { return began(pod, time.Minute) }
+
+func began(pod corev1.Pod, ago time.Duration) corev1.Pod {
+	pod.CreationTimestamp = metav1.NewTime(now.Add(-ago))
 	return pod
 }
 
@@ -158,6 +160,22 @@ func TestPlan(t *testing.T) {
 		"an installer pod that nobody gave leave is deleted": {
 			status: status("a", 2, 0), pods: []corev1.Pod{static("a", "2", corev1.ConditionTrue), installs("installer-1-a", "a", corev1.PodRunning, 0)},
 			want: status("a", 2, 0), remove: []string{"installer-1-a"},
+		},
+		"an installer pod whose etcd pod is reported before its own exit is kept": {
+			status: status("a", 0, 0), want: status("a", 0, 0),
+			pods: []corev1.Pod{began(static("a", "2", corev1.ConditionFalse), 29*time.Second), installs("installer-2-a", "a", corev1.PodRunning, time.Minute)},
+		},
+		"but only for 30 seconds": {
+			status: status("a", 0, 0), want: status("a", 0, 0), remove: []string{"installer-2-a"},
+			pods: []corev1.Pod{began(static("a", "2", corev1.ConditionFalse), 30*time.Second), installs("installer-2-a", "a", corev1.PodRunning, time.Minute)},
+		},
+		"and not if the etcd pod was there first": {
+			status: status("a", 0, 0), want: status("a", 0, 0), remove: []string{"installer-2-a"},
+			pods: []corev1.Pod{began(static("a", "2", corev1.ConditionFalse), 2*time.Second), installs("installer-2-a", "a", corev1.PodRunning, time.Second)},
+		},
+		"or has another revision": {
+			status: status("a", 0, 0), want: status("a", 0, 0), remove: []string{"installer-2-a"},
+			pods: []corev1.Pod{began(static("a", "1", corev1.ConditionFalse), time.Second), installs("installer-2-a", "a", corev1.PodRunning, time.Minute)},
 		},
 		"P8 a manifest that is lost is installed again, after the pod of the first time has gone": {
 			status: status("a", 2, 2), pods: []corev1.Pod{installs("installer-2-a", "a", corev1.PodSucceeded, time.Hour)},
