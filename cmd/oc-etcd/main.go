@@ -1,11 +1,13 @@
 package main
 
 import (
+	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
+	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/command"
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/explain"
@@ -17,6 +19,8 @@ import (
 )
 
 func main() {
+	// client-go logs each broken watch and exec stream. The commands report the errors that matter.
+	klog.SetSlogLogger(slog.New(slog.DiscardHandler))
 	os.Exit(command.Execute(newRoot(os.Args[0]), os.Args[1:], os.Stdout, os.Stderr))
 }
 

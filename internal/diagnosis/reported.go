@@ -75,7 +75,7 @@ func conditions(c *cluster) []Finding {
 		f := Finding{
 			Code: "EtcdCondition", Severity: k.severity(), Message: fmt.Sprintf("%s reports %s=%s", k.source, k.kind, k.status),
 			Evidence: []Citation{c.cite(k.source, "%s", words(": ", k.kind+"="+k.status+since(k.since), k.reason, strings.ReplaceAll(k.message, "\n", "; ")))},
-			Remedy:   "read the message, and `oc logs -n openshift-etcd-operator deployment/etcd-operator`",
+			Remedy:   "act on the message above; for details, see `oc logs -n openshift-etcd-operator deployment/etcd-operator`",
 		}
 		switch {
 		case k.kind == "EtcdMembersAvailable" && k.status == "False" && len(c.voters(answers, fails)) == 0:

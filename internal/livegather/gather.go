@@ -200,17 +200,27 @@ func (c *Cluster) fetch(ctx context.Context, uri string, u use) ([]byte, error) 
 
 // cite replaces the names of files, which exist only in memory, with commands, and "unreadable" with the cause.
 func cite(evidence *diagnosis.Evidence, found *files) {
+	var causes []string
 	for source, from := range origins {
 		origin := evidence.Sources[source]
 		origin.File = from.command
-		origin.Problem = cmp.Or(problem(found.failure(from.prefix)), origin.Problem)
+		err := found.failure(from.prefix)
+		origin.Problem = cmp.Or(problem(err), origin.Problem)
 		evidence.Sources[source] = origin
+		if problem(err) == failed {
+			causes = append(causes, "A read failed: "+err.Error())
+		}
 	}
+	slices.Sort(causes)
+	evidence.Notes = append(evidence.Notes, slices.Compact(causes)...)
 	evidence.Sources[diagnosis.SourceAlerts] = diagnosis.Origin{File: "Prometheus", Problem: "only read from a must-gather"}
 	for _, log := range evidence.Logs {
 		log.File = origins[diagnosis.SourceLogs].command + " etcd-" + log.Member
 	}
 }
+
+// failed is the problem that does not name its cause, so a note does.
+const failed = "failed"
 
 func problem(err error) string {
 	switch {
@@ -221,5 +231,5 @@ func problem(err error) string {
 	case errors.Is(err, context.DeadlineExceeded):
 		return "timed out"
 	}
-	return "failed"
+	return failed
 }

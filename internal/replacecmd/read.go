@@ -94,8 +94,8 @@ func (r *run) operatorIsAway(ctx context.Context, o *observe.Objects) string {
 		return "it is not known whether the operator runs; see `oc get pods -n openshift-etcd-operator`: " + err.Error()
 	}
 	if lease.Spec.RenewTime == nil || time.Since(lease.Spec.RenewTime.Time) > leaseTimeout {
-		return "the operator does not run, or its new pod is still waiting for the lease; " +
-			"see `oc get pods -n openshift-etcd-operator`"
+		return "the operator does not run, or its new pod is still waiting for the lease, which takes about five minutes " +
+			"after its node is lost; see `oc get pods -n openshift-etcd-operator`"
 	}
 	return ""
 }

@@ -64,7 +64,7 @@ func Troubles(pods []corev1.Pod) []Trouble {
 func MachineTroubles(m *machinev1beta1.Machine) []string {
 	var reported []string
 	if m.Status.ErrorReason != nil || m.Status.ErrorMessage != nil {
-		reported = append(reported, because("it has failed", string(ptr.Deref(m.Status.ErrorReason, "")), ptr.Deref(m.Status.ErrorMessage, "")))
+		reported = append(reported, because("it reports an error", string(ptr.Deref(m.Status.ErrorReason, "")), ptr.Deref(m.Status.ErrorMessage, "")))
 	}
 	for _, c := range m.Status.Conditions {
 		if c.Type == machinev1beta1.MachineDrained && c.Status == corev1.ConditionFalse {

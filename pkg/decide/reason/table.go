@@ -661,7 +661,7 @@ var Entries = []Entry{
 		Unblock: "create a Machine for it; if it is not meant to be a control-plane node, correct its node-role.kubernetes.io " +
 			"labels", DegradedAfter: 30 * time.Minute},
 	{Reason: MachineDeleting, Rule: R5_1, Group: "Membership: promotions and adds that wait",
-		Message: "{subject} will not become a voter because its Machine {other} is being deleted",
+		Message: "{subject} cannot join etcd or be promoted because its Machine {other} is being deleted",
 		Unblock: "if a member is missing, create another control-plane Machine"},
 	{Reason: MachineHasNoNode, Rule: R5_1, Group: "Membership: promotions and adds that wait",
 		Message: "{subject} cannot become a voter: its Machine {other} has no nodeRef, so the Machine API would ignore the " +
@@ -1042,7 +1042,7 @@ var Entries = []Entry{
 		Message: "the {subject} CA is being rotated because {other}",
 		Unblock: Nothing},
 	{Reason: WaitingForTrust, Rule: R14_3, Group: "Certificates",
-		Message: "certificates are issued from the new {subject} CA once {other} trusts it",
+		Message: "certificates will be issued from the new {subject} CA once {other} trusts it",
 		Unblock: "wait for the rollouts; if it lasts, see the InstallerControllerProgressing condition and " +
 			"`oc get clusteroperator kube-apiserver openshift-apiserver authentication`; if a node is lost, see " +
 			"docs/replace-machine.md#if-the-old-host-is-dead"},
@@ -1063,7 +1063,7 @@ var Entries = []Entry{
 			"{other}",
 		Unblock: "give the host another node name", DegradedAfter: AtOnce},
 	{Reason: CertificateWaitsForTrust, Rule: R14_3, Group: "Certificates",
-		Message: "the certificate in the {subject} Secret is issued once all members and API servers trust the {other} CA",
+		Message: "the certificate in the {subject} Secret will be issued once all members and API servers trust the {other} CA",
 		Unblock: "see the EtcdCertSignerControllerProgressing condition in `oc describe etcd cluster`", DegradedAfter: 60 * time.Minute},
 	{Reason: RenewalIsLate, Rule: R14_7, Group: "Certificates",
 		Message: "the certificate in the {subject} Secret in openshift-etcd is overdue for renewal: it expires on {other}",

@@ -12,16 +12,17 @@ import (
 func (r *restoring) printLoss() {
 	newest := max(r.newest, r.contents.Revision)
 	// A restore counts its margin from a recorded revision, so the data that it set aside can be a little less than that behind.
-	if lost := newest - r.contents.Revision; lost < margin/2 {
-		fmt.Fprintf(r.Out, "At most %d changes are lost: the newest revision that a host has recorded is %d.", lost, newest)
-	} else {
+	switch lost := newest - r.contents.Revision; {
+	case lost >= margin/2:
 		fmt.Fprint(r.Out, "All changes since this backup are lost. They cannot be counted, since an earlier restore has skipped revisions.")
+	case len(r.silent) > 0:
+		fmt.Fprintf(r.Out, "Up to %d changes are lost, and any later ones that only %s had, which did not answer. "+
+			"The newest revision on a host that answered is %d.", lost, strings.Join(r.silent, " or "), newest)
+	default:
+		fmt.Fprintf(r.Out, "At most %d changes are lost: the newest revision that a host has recorded is %d.", lost, newest)
 	}
 	if m := r.backup.Manifest; m != nil {
 		fmt.Fprintf(r.Out, " The backup was made %s ago.", r.Now().Sub(m.Time).Round(time.Second))
-	}
-	if len(r.silent) > 0 {
-		fmt.Fprintf(r.Out, " That leaves out %s, which did not answer and may have later changes.", strings.Join(r.silent, ", "))
 	}
 	fmt.Fprintln(r.Out)
 }
@@ -34,5 +35,6 @@ func (r *restoring) printPlan() {
 2. The kubelet starts etcd as the only member of a new cluster, at revision %d. It serves about %s later.
    If etcd has been crashing, the kubelet first waits up to five minutes.
 3. The operator re-adds the other members. Each sets its data aside and gets a copy of %d MiB.
+   If a host is gone for good, replace it afterwards with "oc etcd replace NODE".
 `, r.DataDirectory, start.BeforeRestore, r.first.MaxRevision, roundUp(r.startTook), r.size>>20+1)
 }

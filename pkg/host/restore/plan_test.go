@@ -21,3 +21,12 @@ func TestRevisionsThatARestoreSkippedAreNotCountedAsLost(t *testing.T) {
 		}
 	}
 }
+
+func TestNoUpperBoundIsPromisedIfAHostDidNotAnswer(t *testing.T) {
+	var said strings.Builder
+	r := restoring{Config: Config{Out: &said}, contents: backup.Contents{Revision: 5000}, newest: 5000, silent: []string{"a", "b"}}
+	r.printLoss()
+	if got := said.String(); strings.Contains(got, "At most") || !strings.Contains(got, "later ones that only a or b had") {
+		t.Errorf("the plan says %q", got)
+	}
+}

@@ -123,7 +123,12 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 			r.Findings = append(r.Findings, pass.Say(late)...)
 		}
 	}
-	c.current.Message = strings.Join(append(lines, unread...), "\n")
+	lines = append(lines, unread...)
+	// EtcdBackupsDegraded names a cause only after hours.
+	for _, finding := range r.Findings {
+		lines = append(lines, finding.Text)
+	}
+	c.current.Message = strings.Join(lines, "\n")
 	switch {
 	case len(r.Findings) > 0:
 		c.current.Status, c.current.Reason = operatorv1.ConditionFalse, r.Findings[0].Reason

@@ -107,7 +107,7 @@ func TestWhatAHostWaitsForIsDegradedAfterAWhile(t *testing.T) {
 		h.reported[b.Address().String()] = &waits
 		waits.Newest = &backup.Manifest{Time: h.clock.Now().Add(time.Hour)}
 		h.after(time.Hour, a, c)
-		h.want(current, operatorv1.ConditionFalse, reason.BackupWaitsForRoom)
+		h.want(current, operatorv1.ConditionFalse, reason.BackupWaitsForRoom, "the disk is full (to unblock: free space)")
 		if hour < 3 {
 			h.want(degraded, operatorv1.ConditionFalse, "")
 		}

@@ -117,7 +117,8 @@ func TestARunningClusterIsJudged(t *testing.T) {
 		`{apiVersion: operator.openshift.io/v1, kind: Etcd, metadata: {name: cluster}, spec: {managementState: Managed}}`)
 	create("/api/v1/namespaces/openshift-etcd/pods",
 		`{metadata: {name: etcd-a, labels: {app: etcd}}, spec: {nodeName: gone, containers: [{name: etcd, image: x}, {name: etcdctl, image: x}]}}`)
-	admin.expect(t, "explain --exit-code", 5, "CANNOT TELL", "member list (failed)", "etcd logs (failed)", "judged from the running cluster")
+	admin.expect(t, "explain --exit-code", 5, "CANNOT TELL", "member list (failed)", "etcd logs (failed)", "A read failed: run etcdctl in etcd-a",
+		"judged from the running cluster")
 	admin.expect(t, "preflight", 1, "STOP", "run etcdctl in etcd-a")
 	reader.expect(t, "explain --exit-code", 5, "CANNOT TELL", "Nodes (forbidden)", "certificates (forbidden)", "member list (forbidden)")
 	reader.expect(t, "preflight", 1, "STOP", `cannot list resource "machines"`)
