@@ -304,11 +304,13 @@ func (c *etcdConn) MoveLeader(ctx context.Context, to facts.MemberID) error {
 	return err
 }
 
+var errHangsUp = errors.New("the connection is ending")
+
 // Attend watches a key with all of its events filtered out: an open call is what etcd ends by itself once the member has no
 // leader, and what makes gRPC ping. It is not made through etcd's client, whose watches begin again by themselves.
 func (c *etcdConn) Attend(ctx context.Context, begun func(Header)) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
+	ctx, leave := context.WithCancelCause(ctx)
+	defer leave(nil)
 	stream, err := pb.NewWatchClient(c.client.ActiveConnection()).Watch(clientv3.WithRequireLeader(ctx))
 	if err != nil {
 		return rpctypes.Error(err)
@@ -320,11 +322,19 @@ func (c *etcdConn) Attend(ctx context.Context, begun func(Header)) error {
 	for {
 		answer, err := stream.Recv()
 		switch {
+		case err != nil && errors.Is(context.Cause(ctx), errHangsUp):
+			return errHangsUp
 		case err != nil:
 			return rpctypes.Error(err)
 		case answer.Canceled:
 			return errors.New("the member closed the stream: " + answer.CancelReason)
 		case answer.Created:
+			// A stopping etcd sends GOAWAY, and then waits for open calls for up to its request timeout: 27 s on OpenShift.
+			go func() {
+				if c.client.ActiveConnection().WaitForStateChange(ctx, connectivity.Ready) {
+					leave(errHangsUp)
+				}
+			}()
 			begun(headerOf(answer.Header))
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
@@ -29,6 +30,7 @@ import (
 // member is a gRPC server that answers changes with an error.
 type member struct {
 	pb.UnimplementedClusterServer
+	server *grpc.Server
 	answer error
 	asked  atomic.Int32
 }
@@ -40,6 +42,15 @@ func (m *member) MemberRemove(context.Context, *pb.MemberRemoveRequest) (*pb.Mem
 
 func (m *member) MemberList(context.Context, *pb.MemberListRequest) (*pb.MemberListResponse, error) {
 	return &pb.MemberListResponse{Header: &pb.ResponseHeader{ClusterId: 7, MemberId: 1}, Members: []*pb.Member{{ID: 1}}}, nil
+}
+
+// Watch agrees, and stays open for as long as the client does.
+func (m *member) Watch(stream pb.Watch_WatchServer) error {
+	if err := stream.Send(&pb.WatchResponse{Created: true}); err != nil {
+		return err
+	}
+	<-stream.Context().Done()
+	return nil
 }
 
 var loopback = net.IPv4(127, 0, 0, 1)
@@ -57,7 +68,9 @@ func serve(t *testing.T, m *member, authority *etcdclienttest.Authority) (url st
 	server := grpc.NewServer(grpc.Creds(credentials.NewTLS(&tls.Config{
 		Certificates: []tls.Certificate{certificate}, ClientCAs: clients, ClientAuth: tls.RequireAndVerifyClientCert,
 	})))
+	m.server = server
 	pb.RegisterClusterServer(server, m)
+	pb.RegisterWatchServer(server, m)
 	listener, err := net.Listen("tcp", net.JoinHostPort(loopback.String(), "0"))
 	if err != nil {
 		t.Fatal(err)
@@ -75,6 +88,19 @@ func dial(t *testing.T, url string, files etcdclient.TLSFiles) etcdclient.Conn {
 	}
 	t.Cleanup(func() { _ = conn.Close() })
 	return conn
+}
+
+func TestTheWatchDoesNotKeepAMemberFromStopping(t *testing.T) {
+	authority, m := etcdclienttest.NewAuthority(t), &member{}
+	conn := dial(t, serve(t, m, authority), etcdclienttest.WriteFiles(t, t.TempDir(), authority.Issue(t, "operator"), authority))
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	var stopping sync.WaitGroup
+	err := conn.Attend(ctx, func(etcdclient.Header) { stopping.Go(m.server.GracefulStop) })
+	stopping.Wait()
+	if ctx.Err() != nil || err == nil || !strings.Contains(err.Error(), "is ending") {
+		t.Errorf("the watch ended with %v", err)
+	}
 }
 
 // etcd's client repeats a change when the member says "cancelled", as one does that is shutting down.

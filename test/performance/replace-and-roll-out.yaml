@@ -14,6 +14,14 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 2m
+# The installation ends with these pods, which would compete with the new host for the processor.
+- run:
+    command:
+    - bash
+    - -c
+    - |
+      test "$$(kubectl get pods -n openshift-etcd -l app=etcd-host-binary --field-selector=status.phase=Succeeded -o name | wc -l)" = 3
+    within: 2m
 - delete: {machine: $old}
 - create: {machine: master-3, like: $old}
 - wait: {until: 'not machine("$old").exists and healthyVoters == 3', within: 2m}
