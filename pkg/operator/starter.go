@@ -296,7 +296,7 @@ const (
 	// several times a second, and each write makes an event as well.
 	statusPace = 5 * time.Second
 	// messagePace is that time while nothing but messages changes.
-	messagePace = 15 * time.Second
+	messagePace = 30 * time.Second
 )
 
 // paced runs a controller when one of the informers wakes it, but at most once in statusPace, and once in messagePace while

@@ -3,10 +3,12 @@ package explanation
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"time"
 
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -14,9 +16,13 @@ import (
 // Name is the controller's name.
 const Name = "ExplanationController"
 
-// pace is the least time between two updates of the document: while a machine is replaced, nearly every pass says something
-// else.
-const pace = 5 * time.Second
+const (
+	// pace is the least time between two updates of the document: while a machine is replaced, nearly every pass says
+	// something else.
+	pace = 5 * time.Second
+	// rolloutPace is that time during a rollout, in which the same steps repeat for each node.
+	rolloutPace = 30 * time.Second
+)
 
 type controller struct {
 	*pass.Operator
@@ -34,7 +40,7 @@ func New(o *pass.Operator, configMaps corev1client.ConfigMapsGetter) pass.Contro
 
 func (c *controller) act(ctx context.Context, p *pass.Pass) (result pass.Result) {
 	now := c.Clock.Now()
-	if next := c.checked.Add(pace); now.Before(next) {
+	if next := c.checked.Add(paceOf(p)); now.Before(next) {
 		result.Next = next
 		result.Fail(c.failed)
 		return result
@@ -45,6 +51,20 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (result pass.Result)
 	})
 	result.Fail(c.failed)
 	return result
+}
+
+// paceOf returns the slower pace while a node that has a revision needs another, unless a Machine is being replaced.
+func paceOf(p *pass.Pass) time.Duration {
+	etcd := p.Objects.Etcd
+	if !etcd.Exists.Holds() || slices.ContainsFunc(p.Snapshot.Machines, func(m facts.Machine) bool { return m.Deleting }) {
+		return pace
+	}
+	for _, s := range etcd.Value.Status.NodeStatuses {
+		if s.CurrentRevision != 0 && s.CurrentRevision != etcd.Value.Status.LatestAvailableRevision {
+			return rolloutPace
+		}
+	}
+	return pace
 }
 
 // data returns the document about a pass, or nil if the one that is there says the same.

@@ -8,6 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	operatorv1 "github.com/openshift/api/operator/v1"
+	"github.com/openshift/library-go/pkg/controller/factory"
+	"github.com/openshift/library-go/pkg/operator/events"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes/fake"
 	"k8s.io/utils/clock"
@@ -26,6 +28,13 @@ func passOf(edits ...factstest.Edit) pass.Pass {
 	return pass.Pass{Decisions: decide.About(factstest.New(edits...)), Objects: observe.Objects{
 		Etcd: observe.Found(&operatorv1.Etcd{}),
 	}}
+}
+
+// atRevision gives the pass a node at that revision, while the latest is 2.
+func atRevision(revision int32, p pass.Pass) pass.Pass {
+	p.Objects.Etcd.Value.Status.LatestAvailableRevision = 2
+	p.Objects.Etcd.Value.Status.NodeStatuses = []operatorv1.NodeStatus{{NodeName: "a", CurrentRevision: revision}}
+	return p
 }
 
 func unhealthy(words string) pass.Pass {
@@ -50,6 +59,10 @@ func TestTheDocumentIsWrittenWhenItSaysSomethingElse(t *testing.T) {
 			unhealthy("read tcp 10.128.0.9:41234->192.0.2.10:2379: connection reset"), unhealthy("read tcp 10.128.0.9:50110->192.0.2.10:2379: connection reset"), false, 1},
 		"only the time at which a certificate is refused": {operatorv1.Managed,
 			unhealthy("current time 2026-01-01T00:00:00Z is after 2025-12-01T00:00:00Z"), unhealthy("current time 2026-01-01T00:00:05Z is after 2025-12-01T00:00:00Z"), false, 1},
+		"a step of a rollout has to wait":            {operatorv1.Managed, passOf(), atRevision(1, unhealthy("connection refused")), false, 1},
+		"the end of a rollout does not":              {operatorv1.Managed, atRevision(1, unhealthy("connection refused")), atRevision(2, passOf()), false, 2},
+		"nor does a new node":                        {operatorv1.Managed, passOf(), atRevision(0, unhealthy("connection refused")), false, 2},
+		"nor a Machine that is deleted in a rollout": {operatorv1.Managed, passOf(), atRevision(1, passOf(factstest.Deleting(factstest.A))), false, 2},
 		// One of the writes is somebody's.
 		"somebody wrote something else there":   {operatorv1.Managed, passOf(), passOf(), true, 3},
 		"managementState says to write nothing": {operatorv1.Unmanaged, passOf(), passOf(factstest.Deleting(factstest.A)), false, 0},
@@ -73,7 +86,7 @@ func TestTheDocumentIsWrittenWhenItSaysSomethingElse(t *testing.T) {
 				}
 				now.SetTime(now.Now().Add(pace))
 				source.Publish(p)
-				if err := sync(t.Context(), nil); err != nil {
+				if err := sync(t.Context(), factory.NewSyncContext(Name, events.NewInMemoryRecorder(Name, now))); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -29,7 +29,7 @@ const (
 	manager = "etcd-Installer"
 
 	// messagePace saves writes: an install goes through several steps within seconds.
-	messagePace = 15 * time.Second
+	messagePace = 30 * time.Second
 	// judgeAgain is how long an install goes on without being judged again.
 	judgeAgain = 5 * time.Second
 	// fresh is how old the health of members may be when an install is judged (rule R8.2).

@@ -63,7 +63,8 @@ func New(c Config) []factory.Controller {
 		pass.WhileManaged(c.Client, time.Minute, node.NewNodeController(instance, c.Client, c.Nodes, c.Recorder, arbiters)).
 			WithInformers(resource, c.Nodes.Core().V1().Nodes().Informer()).ToController("NodeController", c.Recorder),
 		pass.WhileManaged(c.Client, time.Minute, staticpodstate.NewStaticPodStateController(
-			instance, namespace, staticPod, instance, operand, c.Client, cachedPods, versions{c.Versions, c.Source, c.LatestHasPod}, c.Recorder)).
+			instance, namespace, staticPod, instance, operand, c.Client, excuseCreation{cachedPods},
+			versions{c.Versions, c.Source, c.LatestHasPod}, c.Recorder)).
 			WithInformers(resource, pods.Informer()).ToController("StaticPodStateController", withoutTransitions{c.Recorder}),
 		pass.WhileManaged(c.Client, time.Minute, installerstate.NewInstallerStateController(
 			instance, operand, cachedPods, c.Kubernetes.CoreV1(), c.Client, namespace, c.Recorder)).
