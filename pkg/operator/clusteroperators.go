@@ -39,7 +39,7 @@ func (c withoutRoutineWork) GetOperatorState() (*operatorv1.OperatorSpec, *opera
 	return spec, status, version, nil
 }
 
-// gist changes when more than the messages of the ClusterOperator must change. It leaves out Degraded, which has its inertia.
+// gist changes when more than the messages of the ClusterOperator must change. The first Degraded condition counts, despite the inertia.
 func gist(client v1helpers.OperatorClient, versions status.VersionGetter) string {
 	_, present, _, err := client.GetOperatorState()
 	if err != nil {
@@ -49,6 +49,7 @@ func gist(client v1helpers.OperatorClient, versions status.VersionGetter) string
 	for _, c := range present.Conditions {
 		for _, kind := range []string{
 			operatorv1.OperatorStatusTypeAvailable, operatorv1.OperatorStatusTypeProgressing, operatorv1.OperatorStatusTypeUpgradeable,
+			operatorv1.OperatorStatusTypeDegraded,
 		} {
 			if strings.HasSuffix(c.Type, kind) {
 				seen[kind+string(c.Status)] = true

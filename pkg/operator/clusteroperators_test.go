@@ -119,4 +119,7 @@ func TestTheClusterOperatorFollowsAStatusSoonerThanAMessage(t *testing.T) {
 			t.Fatalf("step %d: %d runs, want %d; %v", i, runs, step.runs, err)
 		}
 	}
+	if gist(showing(condition("ADegraded", "True", "a")), versions) == gist(showing(condition("ADegraded", "False", "a")), versions) {
+		t.Error("the beginning and the end of a Degraded condition wait like a message")
+	}
 }

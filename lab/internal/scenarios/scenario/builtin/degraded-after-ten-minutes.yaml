@@ -19,7 +19,7 @@ steps:
         - {type: OtherDegraded, status: "True", reason: Test, message: broken, lastTransitionTime: "$$(date -u -d '9 minutes ago' +%FT%TZ)"}
       END
     within: 30s
-- wait: {until: 'operator("Degraded").message contains "broken" and operator("Degraded").status == "False"', within: 40s}
+- wait: {until: 'operator("Degraded").message contains "broken" and operator("Degraded").status == "False"', within: 30s}
 - wait: {until: 'operator("Degraded").status == "True"', within: 3m}
 - run:
     command:
