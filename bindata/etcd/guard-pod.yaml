@@ -40,6 +40,14 @@ spec:
     - /bin/bash
     - -c
     - trap 'exit 0' TERM; sleep infinity & wait
+    # This always succeeds. The kubelet then runs the readiness probe at once, and
+    # not up to a period later. A learner's promotion waits for that result.
+    startupProbe:
+      exec:
+        command: [/bin/bash, -c, "exit 0"]
+      periodSeconds: 1
+      timeoutSeconds: 5
+      failureThreshold: 60
     readinessProbe:
       httpGet:
         scheme: HTTPS
