@@ -15,8 +15,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
 )
 
-// Prefix is where the load's keys are.
-const Prefix = "/etcdlab/load/"
+// NewPrefix returns where the keys of one recording are. The judge would find values that nobody wrote in those of another.
+func NewPrefix() string { return fmt.Sprintf("/etcdlab/load/%08x/", rand.Uint32()) }
 
 const (
 	// timeout bounds an operation; one that takes longer has an unknown outcome.
@@ -35,6 +35,7 @@ const (
 
 // Settings say what load to make.
 type Settings struct {
+	Prefix  string
 	Clients int
 	// Writes per second of all clients together.
 	Writes int
@@ -64,7 +65,7 @@ type Load struct {
 
 // New returns a load that does nothing yet.
 func New(settings Settings) *Load {
-	return &Load{settings: settings, pinned: map[int]string{}, keys: keys{random: settings.Random("keys")}}
+	return &Load{settings: settings, pinned: map[int]string{}, keys: keys{prefix: settings.Prefix, random: settings.Random("keys")}}
 }
 
 // Counts returns how many writes were acknowledged, and how many operations were
@@ -244,6 +245,7 @@ func (c *client) disconnect() {
 // keys hands out the keys that are in use.
 type keys struct {
 	mu     sync.Mutex
+	prefix string
 	random *rand.Rand
 	made   int
 	active []string
@@ -255,7 +257,7 @@ func (k *keys) pick() string {
 	defer k.mu.Unlock()
 	for len(k.active) < keysAtOnce {
 		k.made++
-		k.active = append(k.active, fmt.Sprintf("%s%06d", Prefix, k.made))
+		k.active = append(k.active, fmt.Sprintf("%s%06d", k.prefix, k.made))
 	}
 	return k.active[k.random.IntN(len(k.active))]
 }
@@ -280,8 +282,8 @@ const pageSize = 500
 
 // ReadBack reads all keys of the load, linearizably, and hands each to record.
 // Nothing may be writing them.
-func ReadBack(ctx context.Context, etcd *clientv3.Client, now func() time.Duration, record func(history.Final)) error {
-	from, end := Prefix, clientv3.GetPrefixRangeEnd(Prefix)
+func ReadBack(ctx context.Context, etcd *clientv3.Client, prefix string, now func() time.Duration, record func(history.Final)) error {
+	from, end := prefix, clientv3.GetPrefixRangeEnd(prefix)
 	for {
 		call := now()
 		response, err := etcd.Get(ctx, from, clientv3.WithRange(end), clientv3.WithLimit(pageSize))

@@ -8,7 +8,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 )
 
-func newKeys(seed int64) *keys { return &keys{random: scenario.Random(seed, "keys")} }
+func newKeys(seed int64) *keys { return &keys{prefix: "/p/", random: scenario.Random(seed, "keys")} }
 
 func TestAKeyIsPutAwayAfterItsShareOfWrites(t *testing.T) {
 	k := newKeys(1)
@@ -18,8 +18,8 @@ func TestAKeyIsPutAwayAfterItsShareOfWrites(t *testing.T) {
 		if writes[key] >= writesPerKey {
 			t.Fatalf("%s is used after %d writes", key, writes[key])
 		}
-		if !strings.HasPrefix(key, Prefix) {
-			t.Fatalf("key %s is outside of %s", key, Prefix)
+		if !strings.HasPrefix(key, "/p/") {
+			t.Fatalf("key %s is outside of %s", key, k.prefix)
 		}
 		if len(k.active) != keysAtOnce {
 			t.Fatalf("%d keys are in use", len(k.active))
@@ -32,6 +32,12 @@ func TestAKeyIsPutAwayAfterItsShareOfWrites(t *testing.T) {
 	}
 	if len(k.writes) > keysAtOnce {
 		t.Errorf("%d keys are remembered", len(k.writes))
+	}
+}
+
+func TestTwoRecordingsOfOneLabShareNoKey(t *testing.T) {
+	if first, second := NewPrefix(), NewPrefix(); strings.HasPrefix(first, second) || strings.HasPrefix(second, first) {
+		t.Errorf("the keys are below %s and %s", first, second)
 	}
 }
 

@@ -73,16 +73,17 @@ var errUntaken = errors.New("the lab could not do it")
 
 // Player is a scenario that is being played.
 type Player struct {
-	config   Config
-	scenario *scenario.Scenario
-	client   kubernetes.Interface
-	dynamic  dynamic.Interface
-	etcd     *members.Observer
-	tls      *tls.Config
-	writer   *history.Writer
-	progress *progressWriter
-	random   *rand.Rand
-	load     *load.Load
+	loadPrefix string
+	config     Config
+	scenario   *scenario.Scenario
+	client     kubernetes.Interface
+	dynamic    dynamic.Interface
+	etcd       *members.Observer
+	tls        *tls.Config
+	writer     *history.Writer
+	progress   *progressWriter
+	random     *rand.Rand
+	load       *load.Load
 	// places are the roles and zones of the Machines that the lab began with.
 	places map[string]place
 
@@ -108,6 +109,7 @@ func Play(ctx context.Context, config Config, out io.Writer) error {
 		parsed.Load.Writes = min(parsed.Load.Writes, config.MostWrites)
 	}
 	p := &Player{config: config, scenario: parsed, progress: newProgressWriter(out), sampled: make(chan struct{}), drains: map[string]func(){}, random: scenario.Random(config.Seed, "steps")}
+	p.loadPrefix = load.NewPrefix()
 	if err := p.connect(); err != nil {
 		return err
 	}
@@ -399,7 +401,7 @@ func (p *Player) startLoad(ctx context.Context, running *sync.WaitGroup) {
 		}
 	}
 	p.load = load.New(load.Settings{
-		Clients: p.scenario.Load.Clients, Writes: p.scenario.Load.Writes,
+		Prefix: p.loadPrefix, Clients: p.scenario.Load.Clients, Writes: p.scenario.Load.Writes,
 		Random:  func(part string) *rand.Rand { return scenario.Random(p.config.Seed, "load "+part) },
 		Client:  p.connectTo,
 		Members: addresses(func(m facts.Member) bool { return m.Voter && m.Started }),
@@ -442,11 +444,11 @@ func (p *Player) readBack(ctx context.Context) error {
 		return err
 	}
 	defer client.Close()
-	if err := load.ReadBack(ctx, client, p.writer.Now, p.writer.Final); err != nil {
+	if err := load.ReadBack(ctx, client, p.loadPrefix, p.writer.Now, p.writer.Final); err != nil {
 		return err
 	}
 	// The digest is of one revision that everybody has, or will have soon.
-	response, err := client.Get(ctx, load.Prefix, clientv3.WithCountOnly())
+	response, err := client.Get(ctx, p.loadPrefix, clientv3.WithCountOnly())
 	if err != nil {
 		return fmt.Errorf("read the store's revision: %w", err)
 	}
