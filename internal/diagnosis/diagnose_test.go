@@ -308,6 +308,8 @@ func TestVerdicts(t *testing.T) {
 		{"upgrade: another member fails", []edit{updating(1), down(2, minute)}, AtRisk, "MemberDown", "m2"},
 		{"upgrade: lasting condition", []edit{updating(1), reports("NodeControllerDegraded", "True", time.Hour)}, AtRisk, "EtcdCondition", ""},
 		{"rollout", []edit{installing, down(1, minute)}, Healthy, MemberRestarting, "revision 8"},
+		{"rollout delays a health check", []edit{installing, func(e *Evidence) { e.Health[1].Took = 4 * time.Second }}, Healthy, "SlowHealthCheck", "took 4s"},
+		{"rollout beside a slow member", []edit{installing, func(e *Evidence) { e.Health[0].Took = 4 * time.Second }}, AtRisk, "SlowHealthCheck", "took 4s"},
 		{"rollout without a pod", []edit{installing, down(1, minute), noPod(1), reports("NodeInstallerProgressing", "True", 10*minute)},
 			Healthy, MemberRestarting, ""},
 		{"rollout without a pod for days", []edit{installing, down(1, minute), noPod(1), reports("NodeInstallerProgressing", "True", 3*day)},

@@ -282,7 +282,8 @@ func slowAnswers(c *cluster) []Finding {
 		if m.health != nil && m.health.Took >= time.Second {
 			f.Members = append(f.Members, m.name)
 			f.Evidence = append(f.Evidence, c.cite(SourceHealth, "%s: took %s", m.name, m.health.Took.Round(time.Millisecond)))
-			if m.health.Took >= 2*time.Second {
+			// etcdctl waits for a member that is restarting, and counts that time.
+			if m.health.Took >= 2*time.Second && c.plannedWork(m.node) == "" {
 				f.Severity = Warning
 			}
 		}
