@@ -49,6 +49,8 @@ steps:
 - wait:
     until: revision == 8 and operator("Progressing").status == "False" and operator("Degraded").status == "False"
     within: 2m
+# The other operator would never clear this condition. manual-routine clears it with the command of the manual.
+- wait: {until: 'condition("GuardControllerProgressing").status == "False"', within: 1m}
 - operator: {do: stop}
 - delete: {object: {apiVersion: v1, kind: ConfigMap, namespace: openshift-etcd, name: etcd-pod}}
 - run: {command: [sh, -c, 'former-operator come-back etcd >> log/former-operator.log 2>&1'], within: 12m}
