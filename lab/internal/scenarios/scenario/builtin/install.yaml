@@ -16,7 +16,8 @@ steps:
     within: 1m
 - wait: {until: 'healthyVoters == 3', within: 4m}
 - start: {host: $late}
-- wait: {until: 'member("$late").learner and member("$late").started', within: 2m}
+# Not before it answers: the process with which a learner catches up is replaced, and a pause would end with it.
+- wait: {until: 'member("$late").learner and member("$late").healthy', within: 2m}
 - pause-etcd: {host: $late}
 # The installer would wait for three voters.
 - run:
