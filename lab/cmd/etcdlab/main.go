@@ -47,7 +47,7 @@ func main() {
 			inside(play(argument(2)))
 			return
 		case preflight.ProbeSubcommand:
-			inside(preflight.Probe())
+			inside(preflight.Probe(argument(2)))
 			return
 		case preflight.RemoveSubcommand:
 			preflight.AwaitRoot()

@@ -75,7 +75,7 @@ func (s *Session) start(options Options) error {
 	if s.Work, err = prepareWork(options.Keep); err != nil {
 		return err
 	}
-	if err := preflight.Check(options.ControlPlanes+options.Workers, s.Work, options.Programs); err != nil {
+	if err := preflight.Check(options.ControlPlanes+options.Workers, s.Work, options.Programs, options.OperatorPod); err != nil {
 		return err
 	}
 	options.Work, options.UserNamespace = s.Work, os.Geteuid() != 0

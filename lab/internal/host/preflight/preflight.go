@@ -31,12 +31,17 @@ const (
 )
 
 // Check returns what speaks against starting a lab with that many hosts in the
-// existing folder work.
-func Check(hosts int, work, programs string) error {
+// existing folder work. services says that it has Services and NetworkPolicies.
+func Check(hosts int, work, programs string, services bool) error {
 	if runtime.GOOS != "linux" {
 		return errors.New("the lab needs Linux")
 	}
-	return errors.Join(checkMemory(hosts), checkDisk(hosts, work), checkKernel(), hostinit.RuntimeOf(programs).Check())
+	tools := hostinit.RuntimeOf(programs)
+	missing := tools.Check()
+	if missing != nil || !services {
+		tools = ""
+	}
+	return errors.Join(checkMemory(hosts), checkDisk(hosts, work), checkKernel(tools), missing)
 }
 
 func checkMemory(hosts int) error {
@@ -82,8 +87,8 @@ func checkDisk(hosts int, work string) error {
 }
 
 // checkKernel tries what the lab does, in namespaces that end right away.
-func checkKernel() error {
-	command := exec.Command("/proc/self/exe", ProbeSubcommand)
+func checkKernel(tools hostinit.Runtime) error {
+	command := exec.Command("/proc/self/exe", ProbeSubcommand, string(tools))
 	var output bytes.Buffer
 	command.Stdout, command.Stderr = &output, &output
 	if err := Start(command); err != nil {
@@ -95,8 +100,8 @@ func checkKernel() error {
 	return nil
 }
 
-// Probe runs in namespaces of its own and tries what the lab needs there.
-func Probe() error {
+// Probe runs in namespaces of its own and tries what the lab needs there. With the directory of a runtime, it tries nftables too.
+func Probe(tools string) error {
 	AwaitRoot()
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""); err != nil {
 		return fmt.Errorf("missing kernel feature: private mounts: %w", err)
@@ -111,5 +116,34 @@ func Probe() error {
 	if err != nil {
 		return fmt.Errorf("missing kernel feature: pairs of virtual interfaces (module veth): %w", err)
 	}
-	return cable.Remove()
+	if err := cable.Remove(); err != nil || tools == "" {
+		return err
+	}
+	return probeFilter(hostinit.Runtime(tools))
+}
+
+// probeRules have one of each expression that kube-proxy and the NetworkPolicies need a kernel module for.
+const probeRules = `table ip probe {
+	chain services {
+		type nat hook output priority -100;
+		fib daddr type local numgen random mod 2 == 0 dnat to 10.199.0.2
+	}
+	chain outward {
+		type nat hook postrouting priority 100;
+		masquerade
+	}
+	chain policies {
+		type filter hook forward priority 0;
+		ct state new reject
+	}
+}`
+
+func probeFilter(tools hostinit.Runtime) error {
+	command := exec.Command(tools.Find("nft"), probeRules)
+	command.Env = tools.Environment()
+	if output, err := command.CombinedOutput(); err != nil {
+		return fmt.Errorf("missing kernel feature: nftables with NAT (modules nf_tables, nft_chain_nat, nft_nat, nft_masq, nft_ct, "+
+			"nft_fib_ipv4, nft_numgen, nft_reject_ipv4): %w: %s", err, bytes.TrimSpace(output))
+	}
+	return nil
 }
