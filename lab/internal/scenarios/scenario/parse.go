@@ -328,8 +328,8 @@ func (s *Scenario) check(root *yaml.Node) error {
 		return at(root, "delayed", "the bootstrap host becomes one of several hosts that people provide: set bootstrap and user-provisioned, and 3 or 5 control-planes")
 	case s.FormerOperator && (s.Bootstrap || s.ByHand || s.PrivateEtcd || s.CertificatesLive > 0 || len(s.IPFamilies) > 0):
 		return at(root, "former-operator", "the operator takes over a cluster that runs: leave out bootstrap, by-hand, private-etcd, certificates-live and ip-families")
-	case s.OperatorPod && (s.ByHand || s.Bootstrap || s.FormerOperator || s.CertificatesLive > 0 || len(s.IPFamilies) > 0):
-		return at(root, "operator-pod", "operator-pod cannot be combined with by-hand, bootstrap, former-operator, certificates-live or ip-families")
+	case s.OperatorPod && (s.ByHand || s.Release != "" || s.FormerOperator || s.CertificatesLive > 0 || len(s.IPFamilies) > 0):
+		return at(root, "operator-pod", "operator-pod cannot be combined with by-hand, release, former-operator, certificates-live or ip-families")
 	case s.APIServerPods && (s.Bootstrap || s.FormerOperator || s.PrivateEtcd):
 		return at(root, "api-server-pods", "api-server-pods cannot be combined with bootstrap, former-operator or private-etcd")
 	case s.Release != "" && (!s.Bootstrap || strings.Trim(s.Release, "0123456789abcdef") != ""):

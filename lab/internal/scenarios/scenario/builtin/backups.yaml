@@ -1,6 +1,7 @@
 name: backups
 about: Nobody asks for it, and within minutes each host has a backup of etcd that was read back. One is restored in a trial, and those that people ask for are made, during rollouts too.
 control-planes: 3
+operator-pod: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 deadline: 20m

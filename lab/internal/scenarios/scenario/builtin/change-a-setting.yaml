@@ -1,6 +1,7 @@
 name: change-a-setting
 about: Somebody says that the hardware is slow, and takes it back; each member is restarted once for either, the leader last, and leadership is handed over and never lost, while clients read and write.
 control-planes: 3
+operator-pod: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 deadline: 8m

@@ -1,6 +1,7 @@
 name: leader-is-replaced
 about: The Machine of the leader is deleted; before its member is removed, leadership moves to a voter whose Machine stays.
 control-planes: 3
+operator-pod: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -2,6 +2,7 @@
 name: manual-recovery
 about: An administrator follows the manual to recover from two lost hosts, replace their Machines, restore a backup and undo that.
 control-planes: 3
+operator-pod: true
 # It stays on, or the lab would give up when its API server finds no etcd.
 workers: 1
 min-voters: 1
@@ -34,7 +35,8 @@ steps:
     - |
       oc get configmap before-the-loss
       oc get etcd cluster -o jsonpath='{.status.conditions[?(@.type=="EtcdRestoreProgressing")].message}{"\n"}' | grep '1 of 3 members'
-    within: 3m
+    # The operator may have been on a lost host.
+    within: 8m
 - wait:
     until: not node("master-1").ready and not node("master-2").ready
     within: 2m

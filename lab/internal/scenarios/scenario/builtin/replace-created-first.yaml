@@ -1,6 +1,7 @@
 name: replace-created-first
 about: The replacement is created first and joins as a fourth voter; then a Machine is deleted, and its member is removed at once.
 control-planes: 3
+operator-pod: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -1,6 +1,7 @@
 name: replace-one
 about: A cluster is installed, and one of its control-plane Machines deleted; it stays until its replacement has joined and votes, and is removed then.
 control-planes: 3
+operator-pod: true
 bootstrap: true
 victims: [old, other]
 # `make test` plays this on any machine, so the load leaves room on two slow cores.

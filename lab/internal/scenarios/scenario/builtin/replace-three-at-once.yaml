@@ -1,6 +1,7 @@
 name: replace-three-at-once
 about: All three control-plane Machines are deleted at once, and three new ones take their places one after the other.
 control-planes: 3
+operator-pod: true
 victims: [first, second, third]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

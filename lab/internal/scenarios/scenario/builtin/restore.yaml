@@ -1,6 +1,7 @@
 name: restore
 about: A backup is restored on one host while the two others still serve; nobody helps, and three members serve it again.
 control-planes: 3
+operator-pod: true
 # `make test` plays this on any machine, so the load leaves room on two slow cores.
 load: {clients: 6, writes: 60}
 deadline: 20m

@@ -1,6 +1,7 @@
 name: rolling-reboot
 about: An upgrade drains and reboots one control-plane node after the other; the ClusterOperator is never Progressing or Degraded for it.
 control-planes: 3
+operator-pod: true
 victims: [first, second]
 load: {clients: 4, writes: 200}
 max-write-gap: 10s

@@ -1,6 +1,7 @@
 name: test-extension
 about: The tests that the image has for openshift-tests take a backup, see a drain refused, force a redeployment and replace a Machine.
 control-planes: 3
+operator-pod: true
 load: {clients: 6, writes: 200}
 max-write-gap: 10s
 gone: [master-0]
