@@ -1,6 +1,7 @@
 name: api-servers-follow
 about: API servers are static pods that roll out one by one; a Machine is replaced and the CA is rotated, and none of them loses etcd.
 control-planes: 3
+operator-pod: true
 api-server-pods: true
 victims: [old]
 load: {clients: 4, writes: 200}

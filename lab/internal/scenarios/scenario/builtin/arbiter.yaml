@@ -1,6 +1,7 @@
 name: arbiter
 about: Two control planes and an arbiter; the arbiter's Machine is replaced, and then the one of a control plane, as three of a kind would be.
 control-planes: 3
+operator-pod: true
 arbiters: 1
 victims: [old, other]
 load: {clients: 6, writes: 240}

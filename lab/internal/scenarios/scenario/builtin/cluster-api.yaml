@@ -1,6 +1,7 @@
 name: cluster-api
 about: A Machine migrates to Cluster API and is replaced by one that exists only there. Cluster API skips the drain, so only the pre-terminate hook holds the host.
 control-planes: 3
+operator-pod: true
 cluster-api: true
 victims: [old, other]
 load: {clients: 6, writes: 240}

@@ -1,6 +1,7 @@
 name: install-single-node
 about: A cluster of one node begins on that node; its first member becomes the operator's, and keeps data, id and address.
 control-planes: 1
+operator-pod: true
 bootstrap: true
 load: {clients: 4, writes: 200}
 deadline: 8m

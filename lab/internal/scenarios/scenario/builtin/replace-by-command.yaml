@@ -1,6 +1,7 @@
 name: replace-by-command
 about: An administrator replaces a Machine with `oc etcd replace`, interrupts it once, and runs it again.
 control-planes: 3
+operator-pod: true
 victims: [old, other]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -1,6 +1,7 @@
 name: set-rolling-update
 about: Somebody edits the ControlPlaneMachineSet and touches nothing else; its real operator and this one replace all three machines, one after the other.
 control-planes: 3
+operator-pod: true
 machine-set: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

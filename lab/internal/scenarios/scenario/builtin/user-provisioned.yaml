@@ -1,6 +1,7 @@
 name: user-provisioned
 about: People provide the hosts, and the Machines that an installer left have never become anything; they get no hooks, and new hosts join as members all the same.
 control-planes: 3
+operator-pod: true
 user-provisioned: true
 victims: [drained]
 load: {clients: 6, writes: 240}
