@@ -10,6 +10,8 @@ import (
 	"slices"
 	"syscall"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/internal/ports"
 )
 
 // stopTimeout is how long etcd may take to stop before it is killed.
@@ -21,10 +23,11 @@ const stopTimeout = 5 * time.Second
 //
 // Meanwhile etcd's client and metrics ports are private, so nothing takes the learner for healthy and promotes it.
 func CatchUp(ctx context.Context, command []string, environment map[string]string, log io.Writer) error {
-	addresses, err := freeAddresses(2)
+	addresses, release, err := ports.Reserve(2)
 	if err != nil {
-		return fmt.Errorf("find free ports: %w", err)
+		return err
 	}
+	defer release()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	// The last of equal flags counts.

@@ -9,7 +9,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -18,6 +17,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/internal/ports"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 )
 
@@ -58,10 +58,11 @@ func Run(ctx context.Context, c Config) error {
 		}
 		defer os.RemoveAll(folder)
 	}
-	addresses, err := freeAddresses(3)
+	addresses, release, err := ports.Reserve(3)
 	if err != nil {
-		return fmt.Errorf("find free ports: %w", err)
+		return err
 	}
+	defer release()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var said bytes.Buffer
@@ -126,20 +127,6 @@ func alone(arguments, environment []string, folder string, addresses []string) (
 	flags = append(slices.Clone(arguments),
 		"--listen-metrics-urls=http://"+addresses[0], "--listen-client-urls="+client, "--listen-peer-urls="+peer)
 	return flags, variables
-}
-
-// freeAddresses returns addresses that nobody listens on. All are taken before any is let go, so that they differ.
-func freeAddresses(n int) ([]string, error) {
-	var addresses []string
-	for range n {
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return nil, err
-		}
-		defer listener.Close()
-		addresses = append(addresses, listener.Addr().String())
-	}
-	return addresses, nil
 }
 
 // serves reports whether etcd is ready, and has a certificate for clients and peers: it reads some files only after it is ready.

@@ -9,11 +9,9 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"time"
 
@@ -30,6 +28,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/yaml"
 
+	"github.com/openshift/cluster-etcd-operator/internal/ports"
 	"github.com/openshift/cluster-etcd-operator/test/integration/process"
 )
 
@@ -142,26 +141,13 @@ func (c *Cluster) start(program string, arguments ...string) (*process.Process, 
 	return p, nil
 }
 
-// freePorts returns ports that nobody listens on. All are taken before any is let go, so that they differ.
-func freePorts(n int) ([]string, error) {
-	ports := make([]string, n)
-	for i := range ports {
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return nil, err
-		}
-		defer listener.Close()
-		ports[i] = strconv.Itoa(listener.Addr().(*net.TCPAddr).Port)
-	}
-	return ports, nil
-}
-
 func (c *Cluster) startAPIServer(ctx context.Context) error {
-	ports, err := freePorts(3)
+	addresses, release, err := ports.Reserve(3)
 	if err != nil {
 		return err
 	}
-	client, peer, secure := "http://127.0.0.1:"+ports[0], "http://127.0.0.1:"+ports[1], ports[2]
+	defer release()
+	client, peer, secure := "http://"+addresses[0], "http://"+addresses[1], strings.TrimPrefix(addresses[2], "127.0.0.1:")
 	if _, err := c.start("etcd", "--data-dir="+c.path("etcd"), "--unsafe-no-fsync",
 		"--listen-client-urls="+client, "--advertise-client-urls="+client,
 		"--listen-peer-urls="+peer, "--initial-advertise-peer-urls="+peer, "--initial-cluster=default="+peer); err != nil {

@@ -6,10 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -19,6 +17,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
+	"github.com/openshift/cluster-etcd-operator/internal/ports"
 	"github.com/openshift/cluster-etcd-operator/test/integration/process"
 )
 
@@ -64,15 +63,16 @@ func Start() (_ *Server, err error) {
 	if err := os.WriteFile(config, fmt.Appendf(nil, identities, HostKey, HostSecret, AdminKey, AdminSecret), 0o600); err != nil {
 		return nil, err
 	}
-	ports, err := s.choosePorts()
+	portFlags, release, err := s.reservePorts()
 	if err != nil {
 		return nil, err
 	}
+	defer release()
 	// By default it listens on the machine's own address, and reports its use.
 	s.process, err = process.Start("weed", filepath.Join(s.directory, "log"), weed, append([]string{
 		"-logdir=" + s.directory, "server", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false", "-dir=" + s.directory,
 		"-volume.max=1000", "-volume.minFreeSpace=0", "-master.volumeSizeLimitMB=1024", "-s3", "-s3.config=" + config, "-s3.port.iceberg=0",
-	}, ports...)...)
+	}, portFlags...)...)
 	if err != nil {
 		return nil, err
 	}
@@ -83,19 +83,17 @@ func Start() (_ *Server, err error) {
 	return s, s.await()
 }
 
-func (s *Server) choosePorts() (flags []string, err error) {
-	for _, flag := range []string{"master.port", "volume.port", "filer.port", "s3.port"} {
-		for _, protocol := range []string{".grpc", ""} {
-			listener, err := net.Listen("tcp", "127.0.0.1:0")
-			if err != nil {
-				return nil, err
-			}
-			defer listener.Close()
-			port := strconv.Itoa(listener.Addr().(*net.TCPAddr).Port)
-			s.Address, s.ports, flags = listener.Addr().String(), append(s.ports, port), append(flags, "-"+flag+protocol+"="+port)
-		}
+func (s *Server) reservePorts() (flags []string, release func(), err error) {
+	var names []string
+	for _, service := range []string{"master", "volume", "filer", "s3"} {
+		names = append(names, service+".port.grpc", service+".port")
 	}
-	return flags, nil
+	addresses, release, err := ports.Reserve(len(names))
+	for i, address := range addresses {
+		port := strings.TrimPrefix(address, "127.0.0.1:")
+		s.Address, s.ports, flags = address, append(s.ports, port), append(flags, "-"+names[i]+"="+port)
+	}
+	return flags, release, err
 }
 
 // await returns when the server stores objects.

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"net"
 	"testing"
+
+	"github.com/openshift/cluster-etcd-operator/internal/ports"
 )
 
 // echo answers each line with itself.
@@ -36,12 +38,12 @@ func echo(t *testing.T) string {
 // free is an address that nobody listens on.
 func free(t *testing.T) string {
 	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	addresses, release, err := ports.Reserve(1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer listener.Close()
-	return listener.Addr().String()
+	t.Cleanup(release)
+	return addresses[0]
 }
 
 func TestAWayCarriesUntilItIsCutAndAgainWhenItIsHealed(t *testing.T) {
