@@ -46,7 +46,7 @@ var all = []part{
 	{name: "featuregates", collect: collectFeatureGates},
 	{name: "manifests", collect: collectManifests, sources: []string{"manifests"}},
 	{name: "image", collect: collectImage, sources: []string{"Dockerfile", "manifests", "bindata"}},
-	{name: "runtime", collect: collectRuntime},
+	{name: "runtime", collect: collectRuntime, sources: []string{"lab/internal/host/images/base.go"}},
 }
 
 // machineSet needs older versions, so that nearly all of it is compiled again.

@@ -66,7 +66,7 @@ func (p *Plane) images() (map[string]images.Image, error) {
 		return nil, fmt.Errorf("find this program: %w", err)
 	}
 	labhost := filepath.Join(p.options.Programs, "labhost")
-	base, err := images.Base(self, labhost)
+	base, err := images.Base(parts.BaseRoot(p.options.Programs), self, labhost)
 	if err != nil {
 		return nil, err
 	}

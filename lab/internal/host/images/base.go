@@ -2,36 +2,33 @@ package images
 
 import (
 	"archive/tar"
+	"debug/elf"
 	"fmt"
-	"os/exec"
-	"regexp"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 )
 
 // tools are the commands of the base image. OpenShift's base image has all of them, and many more.
 var tools = strings.Fields(`bash basename cat chmod cp cut date dirname echo env false grep head id ionice ln ls mkdir
-	mktemp mv nice rm sed sleep sort stat tail tar test timeout touch tr true wc`)
+	mktemp mv nice rm sed sha256sum sleep sort stat tail tar test timeout touch tr true wc`)
 
-var library = regexp.MustCompile(`(?m)(/\S+) \(0x`)
+// BasePackages have the tools, by their names in Debian.
+var BasePackages = []string{"bash", "coreutils", "grep", "sed", "tar", "util-linux"}
 
-// Base returns the layer that stands in for OpenShift's base image, which the lab cannot download. It has copies of a shell
-// and a few commands, and of the libraries that they and the given binaries need.
-func Base(binaries ...string) (*Layer, error) {
-	files := map[string]string{}
-	for _, tool := range tools {
-		path, err := exec.LookPath(tool)
-		if err != nil {
-			return nil, fmt.Errorf("the base image needs %s: %w", tool, err)
-		}
-		files["/usr/bin/"+tool], binaries = path, append(binaries, path)
-	}
-	// It fails for a static binary, and still lists the libraries of the others.
-	listed, err := exec.Command("ldd", binaries...).Output()
-	if len(listed) == 0 {
-		return nil, fmt.Errorf("list the libraries of the base image with ldd: %w", err)
-	}
-	for _, match := range library.FindAllStringSubmatch(string(listed), -1) {
-		files[match[1]] = match[1]
+var (
+	toolDirectories    = []string{"usr/bin", "bin"}
+	libraryDirectories = []string{"usr/lib/*-linux-*", "lib/*-linux-*", "usr/lib64", "lib64", "usr/lib", "lib"}
+)
+
+// Base returns the layer that stands in for OpenShift's base image, which the lab cannot download. It has a shell and a few
+// commands, and the libraries that they and the given binaries need, all from the tree at root.
+func Base(root string, binaries ...string) (*Layer, error) {
+	files, err := baseFiles(root, binaries)
+	if err != nil {
+		return nil, fmt.Errorf("make the base image: %w", err)
 	}
 	layer, err := NewLayer(files)
 	if err != nil {
@@ -49,4 +46,63 @@ func Base(binaries ...string) (*Layer, error) {
 	add(tar.Header{Name: "etc/passwd", Mode: 0o644}, "root:x:0:0:root:/root:/bin/bash\n")
 	add(tar.Header{Name: "etc/group", Mode: 0o644}, "root:x:0:\n")
 	return layer, nil
+}
+
+// baseFiles returns files below root by their paths in the image.
+func baseFiles(root string, binaries []string) (map[string]string, error) {
+	files := map[string]string{}
+	for _, tool := range tools {
+		found := find(root, toolDirectories, tool)
+		if len(found) == 0 {
+			return nil, fmt.Errorf("%s has no command %s", root, tool)
+		}
+		source := filepath.Join(root, found[0])
+		files["/usr/bin/"+tool], binaries = source, append(binaries, source)
+	}
+	for i := 0; i < len(binaries); i++ {
+		machine, libraries := needs(binaries[i])
+		for _, library := range libraries {
+			found := slices.DeleteFunc(find(root, libraryDirectories, filepath.Base(library)), func(path string) bool {
+				other, _ := needs(filepath.Join(root, path))
+				return other != machine
+			})
+			if len(found) == 0 {
+				return nil, fmt.Errorf("%s has no library %s, which %s needs", root, library, binaries[i])
+			}
+			if !filepath.IsAbs(library) {
+				library = "/" + found[0]
+			}
+			if source := filepath.Join(root, found[0]); files[library] == "" {
+				files[library], binaries = source, append(binaries, source)
+			}
+		}
+	}
+	return files, nil
+}
+
+// find returns the paths of a file, relative to root. It skips a directory that is a link: the loader may not search there.
+func find(root string, directories []string, name string) (found []string) {
+	for _, directory := range directories {
+		if _, err := os.Readlink(filepath.Join(root, directory)); err != nil {
+			// A valid pattern gives no error.
+			matches, _ := fs.Glob(os.DirFS(root), directory+"/"+name)
+			found = append(found, matches...)
+		}
+	}
+	return found
+}
+
+// needs returns the architecture of a binary, the names of its libraries and the path of its loader. A script needs none.
+func needs(binary string) (elf.Machine, []string) {
+	file, err := elf.Open(binary)
+	if err != nil {
+		return elf.EM_NONE, nil
+	}
+	defer file.Close()
+	libraries, _ := file.ImportedLibraries()
+	if section := file.Section(".interp"); section != nil {
+		loader, _ := section.Data()
+		libraries = append(libraries, strings.TrimRight(string(loader), "\x00"))
+	}
+	return file.Machine, libraries
 }
