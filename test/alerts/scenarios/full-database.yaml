@@ -30,7 +30,7 @@ steps:
     within: 5m
 # Three quarters are in use, and there is time to hear of it.
 - sleep: {for: 60s}
-- run: {command: [sh, -c, 'test -z "$$(etcdctl alarm list)"']}
+- run: {command: [sh, -c, 'alarms=$$(etcdctl alarm list) && test -z "$$alarms"']}
 - run:
     command: [sh, -c, 'kubectl create --validate=false -n filling -f "$$TMPDIR/five.json" 2>&1 | grep "database space exceeded"']
     within: 3m

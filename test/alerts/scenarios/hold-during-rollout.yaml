@@ -1,1 +1,1 @@
-../../../lab/scenario/builtin/hold-during-rollout.yaml
+../../../lab/internal/scenarios/scenario/builtin/hold-during-rollout.yaml
