@@ -40,7 +40,7 @@ steps:
 - delete: {machine: master-2}
 - create: {machine: master-3, like: master-2}
 - run:
-    command: [lab-gather, during, replacement, sh, -c, '! kubectl get machine -n openshift-machine-api master-2']
+    command: [lab-gather, during, replacement, sh, -c, 'kubectl get machines -n openshift-machine-api > machines && ! grep master-2 machines']
     within: 5m
 - run: {command: [lab-gather, take, replaced], within: 1m}
 - run: {command: [lab-gather, expect, Healthy, 'take-over-*', healthy, 'upgrade-*', 'replacement-*', replaced], within: 2m}

@@ -68,8 +68,8 @@ steps:
       for container in etcd etcd-readyz etcd-metrics etcdctl; do
         kubectl exec -n openshift-etcd etcd-master-0 -c $$container -- sh -c '! grep -rls secret-of-the-lab /etc/kubernetes'
       done
-      if { kubectl get etcd,pods,events,configmaps -A -o yaml; cat log/operator.log; kubectl logs -n openshift-etcd -l app=etcd -c etcd-backup --tail=-1; } |
-        grep -e secret-of-the-lab -e KEYOFTHELAB -f offsite/signing-key; then exit 1; fi
+      { kubectl get etcd,pods,events,configmaps -A -o yaml; cat log/operator.log; kubectl logs -n openshift-etcd -l app=etcd -c etcd-backup --tail=-1; } >public
+      if grep -e secret-of-the-lab -e KEYOFTHELAB -f offsite/signing-key public; then exit 1; fi
       oc etcd backup
       oc etcd backups | tee log/backups.txt
       grep -q ' off-site .* s3://etcd-backups/' log/backups.txt

@@ -36,6 +36,6 @@ steps:
 - wait: {until: 'len(revisions) == 3 and all(revisions, .target == 0) and operator("Progressing").status == "False"', within: 5m}
 # However often that was: those that nobody uses went with a later change.
 - run:
-    command: [sh, -c, 'test "$$(kubectl get configmap -n openshift-etcd etcd-ca-bundle -o jsonpath="{.data.ca-bundle\.crt}" | grep -c BEGIN)" -le 3']
+    command: [sh, -c, 'kubectl get configmap -n openshift-etcd etcd-ca-bundle -o jsonpath="{.data.ca-bundle\.crt}" | grep -c BEGIN | grep -x "[123]"']
 finally:
 - operator("Degraded").status != "True"
