@@ -35,12 +35,18 @@ func (p *Plane) shareRecord() (string, error) {
 
 // deployOperator runs the operator as the Deployment of its manifests, with what that needs in a cluster.
 func (p *Plane) deployOperator(ctx context.Context) error {
-	deployment, err := readDeployment(filepath.Join(p.options.Programs, "manifests"))
+	deployment, err := p.readDeployment()
 	if err != nil {
 		return err
 	}
 	if err := p.addRecord(ctx, &deployment.Spec.Template.Spec); err != nil {
 		return err
+	}
+	if p.options.ShortLease {
+		if _, err := p.client.CoreV1().ConfigMaps(operatorNamespace).Patch(ctx, "etcd-operator-config", types.MergePatchType,
+			fmt.Appendf(nil, `{"data":{"config.yaml":%q}}`, operatorConfig), metav1.PatchOptions{}); err != nil {
+			return fmt.Errorf("shorten the operator's lease: %w", err)
+		}
 	}
 	if err := p.startPodNetwork(ctx); err != nil {
 		return err
@@ -61,19 +67,41 @@ func (p *Plane) deployOperator(ctx context.Context) error {
 	return nil
 }
 
-// readDeployment fills in images and versions as a release does.
-func readDeployment(manifests string) (*appsv1.Deployment, error) {
-	text, err := os.ReadFile(filepath.Join(manifests, "0000_20_etcd-operator_06_deployment.yaml"))
+// readDeployment returns the Deployment of the manifests, with images and versions filled in as a release does.
+func (p *Plane) readDeployment() (*appsv1.Deployment, error) {
+	var deployment appsv1.Deployment
+	text, err := os.ReadFile(filepath.Join(p.options.Programs, "manifests", "0000_20_etcd-operator_06_deployment.yaml"))
+	if err == nil {
+		const placeholder = "0.0.1-snapshot"
+		release := strings.NewReplacer("etcd-operator:"+placeholder, p.firstImage(), "etcd:"+placeholder, "etcd", placeholder, payload.Version)
+		err = yaml.UnmarshalStrict([]byte(release.Replace(string(text))), &deployment)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("read the operator's Deployment: %w", err)
 	}
-	const placeholder = "0.0.1-snapshot"
-	filled := strings.NewReplacer("etcd-operator:"+placeholder, "operator", "etcd:"+placeholder, "etcd", placeholder, payload.Version).Replace(string(text))
-	var deployment appsv1.Deployment
-	if err := yaml.UnmarshalStrict([]byte(filled), &deployment); err != nil {
-		return nil, fmt.Errorf("read the operator's Deployment: %w", err)
+	if p.operatorStopped() != nil {
+		deployment.Spec.Replicas = new(int32(0))
+	}
+	if p.options.OperatorOn != "" {
+		node := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{p.options.OperatorOn}}
+		deployment.Spec.Template.Spec.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{
+			PreferredDuringSchedulingIgnoredDuringExecution: []corev1.PreferredSchedulingTerm{
+				{Weight: 100, Preference: corev1.NodeSelectorTerm{MatchExpressions: []corev1.NodeSelectorRequirement{node}}},
+			},
+		}}
 	}
 	return &deployment, nil
+}
+
+// scaleOperator starts or stops the operator as `oc scale` does.
+func (p *Plane) scaleOperator(ctx context.Context, runs bool) error {
+	replicas := 0
+	if runs {
+		replicas = 1
+	}
+	_, err := p.client.AppsV1().Deployments(operatorNamespace).Patch(ctx, operatorDeployment, types.MergePatchType,
+		fmt.Appendf(nil, `{"spec":{"replicas":%d}}`, replicas), metav1.PatchOptions{})
+	return err
 }
 
 // addRecord has the operator record its passes for the verdict. Pod security admission forbids the volume for that, so it is

@@ -210,15 +210,17 @@ var errNoOperator = errors.New("the lab was started without an operator")
 
 // harmOperator does the lab's part of an act of package faults. Signals are left to
 // whoever asks.
-func (p *Plane) harmOperator(action string) error {
+func (p *Plane) harmOperator(ctx context.Context, action string) error {
 	harm, undone := faults.NamedOnOperator(action)
 	switch {
 	case p.options.Operator == "":
 		return errNoOperator
-	case p.options.OperatorPod:
-		return fmt.Errorf("the lab cannot %s an operator that is a pod: scale its Deployment, or inject a fault into its host", action)
 	case harm == nil:
 		return fmt.Errorf("unknown action %q on the operator", action)
+	case p.options.OperatorPod && harm.Holds:
+		return p.scaleOperator(ctx, undone)
+	case p.options.OperatorPod:
+		return fmt.Errorf("the lab cannot %s an operator that is a pod: inject the fault into its host", action)
 	case harm.Cuts && undone:
 		return p.operatorWay.heal()
 	case harm.Cuts:

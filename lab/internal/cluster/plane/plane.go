@@ -96,6 +96,9 @@ type Options struct {
 	Operator string
 	// OperatorPod runs the Operator as the Deployment of its manifests, and not as a process beside the hosts.
 	OperatorPod bool
+	// OperatorOn is the node that the scheduler prefers for that pod. ShortLease gives it the lease of operatorConfig.
+	OperatorOn string
+	ShortLease bool
 	// Release is a directory with the binaries of an earlier release, which image `released` has. The cluster begins with it.
 	Release string
 	// PrivateEtcd keeps the API server's data out of the managed cluster.

@@ -24,10 +24,14 @@ func (p *Plane) startPodNetwork(ctx context.Context) error {
 		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: "system:node-proxier"},
 		Subjects:   []rbacv1.Subject{{Kind: rbacv1.GroupKind, Name: "system:nodes"}},
 	}, metav1.CreateOptions{})
+	family := discoveryv1.AddressTypeIPv4
+	if p.options.Families[0] == IPv6 {
+		family = discoveryv1.AddressTypeIPv6
+	}
 	// The API server would name the port that it listens on, and not the one that clients use.
 	_, noEndpoint := p.client.DiscoveryV1().EndpointSlices(metav1.NamespaceDefault).Create(ctx, &discoveryv1.EndpointSlice{
 		ObjectMeta:  metav1.ObjectMeta{Name: "kubernetes", Labels: map[string]string{discoveryv1.LabelServiceName: "kubernetes"}},
-		AddressType: discoveryv1.AddressTypeIPv4,
+		AddressType: family,
 		Endpoints:   []discoveryv1.Endpoint{{Addresses: []string{p.networks()[0].Addr().String()}}},
 		Ports:       []discoveryv1.EndpointPort{{Name: new("https"), Port: new(int32(apiserver.Port))}},
 	}, metav1.CreateOptions{})

@@ -110,18 +110,18 @@ func (p *Plane) keepAPIServer(server *child, ended chan error) {
 	}
 }
 
-// restartAPIServer returns when it is ready or has ended again. The operator is kept away until then, as a load balancer would do
+// restartAPIServer returns when it is ready or has ended again. Clients are kept away until then, as a load balancer would do
 // it: an API server that has not read the roles yet forbids everything.
 func (p *Plane) restartAPIServer(server *child, ended chan<- error) error {
-	p.operatorWay.lead("")
-	defer p.operatorWay.lead(p.apiWay.from)
+	p.apiWay.held.Store(true)
+	defer p.apiWay.held.Store(false)
 	running, stop := context.WithCancel(context.Background())
 	defer stop()
 	p.mu.Lock()
 	err := p.start(server, func(err error) { stop(); ended <- err })
 	p.mu.Unlock()
 	if err == nil {
-		err = p.waitAPI(running, p.apiURL())
+		err = p.waitAPI(running, "https://"+p.apiWay.target())
 	}
 	if errors.Is(err, context.Canceled) {
 		return nil

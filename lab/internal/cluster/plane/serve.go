@@ -54,7 +54,7 @@ func (p *Plane) Answer(ctx context.Context, request control.Request, files []*os
 		}
 		return reply(control.Reply{})
 	case control.Operator:
-		if err := p.harmOperator(request.Action); err != nil {
+		if err := p.harmOperator(ctx, request.Action); err != nil {
 			return err
 		}
 		return reply(control.Reply{})

@@ -65,8 +65,7 @@ func (p *Plane) restoreStockOperator(ctx context.Context) (bool, error) {
 	}) {
 		return false, nil
 	}
-	if _, err := p.client.AppsV1().Deployments(operatorNamespace).Patch(ctx, operatorDeployment, types.MergePatchType,
-		[]byte(`{"spec":{"replicas":0}}`), metav1.PatchOptions{}); err != nil {
+	if err := p.scaleOperator(ctx, false); err != nil {
 		return false, err
 	}
 	stock := &child{

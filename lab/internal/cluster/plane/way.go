@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"sync"
+	"sync/atomic"
 )
 
 // operatorAPI is where the operator finds the API server: by a way of its own,
@@ -15,6 +16,8 @@ const operatorAPI = "127.0.0.1:7443"
 // way hands connections on to the API server, as they are.
 type way struct {
 	from string
+	// held closes new connections at once.
+	held atomic.Bool
 
 	mu sync.Mutex
 	to string
@@ -81,6 +84,9 @@ func (w *way) accept(listener net.Listener) {
 // hand carries one connection, until either side or the way ends it.
 func (w *way) hand(listener net.Listener, from net.Conn) {
 	defer from.Close()
+	if w.held.Load() {
+		return
+	}
 	to, err := net.Dial("tcp", w.target())
 	if err != nil {
 		// Whoever asked sees that the connection ends.

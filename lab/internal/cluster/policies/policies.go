@@ -1,4 +1,4 @@
-// Package policies turns NetworkPolicies into nftables rules for IPv4, as a network plugin does.
+// Package policies turns NetworkPolicies into nftables rules, as a network plugin does.
 package policies
 
 import (
@@ -16,19 +16,22 @@ import (
 
 // The egress chain runs after a Service's address was translated, and also sees what a pod sends to its own host. The ingress
 // chain does not see what a host sends to its own pods, so probes always pass. A pod that is not known yet reaches nothing.
-const ruleset = `table ip policies
-delete table ip policies
-table ip policies {
+const ruleset = `table inet policies
+delete table inet policies
+table inet policies {
 chain egress {
 type filter hook prerouting priority 0; policy drop;
 ct state established,related accept
 ip saddr != 10.128.0.0/16 accept
+ip6 saddr != fd01::/48 accept
+icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept
 %s
 }
 chain ingress {
 type filter hook forward priority 0; policy drop;
 ct state established,related accept
 ip daddr != 10.128.0.0/16 accept
+ip6 daddr != fd01::/48 accept
 %s
 }
 }
@@ -38,7 +41,9 @@ type world struct {
 	policies   []networkingv1.NetworkPolicy
 	pods       []corev1.Pod
 	namespaces map[string]labels.Set
-	err        error
+	// protocol is that of the pods' PodIP, as nft calls it.
+	protocol string
+	err      error
 }
 
 // Rules returns a script for `nft -f` that replaces the rules of a host.
@@ -47,20 +52,35 @@ func Rules(policies []networkingv1.NetworkPolicy, pods []corev1.Pod, namespaces 
 	for _, namespace := range namespaces {
 		w.namespaces[namespace.Name] = namespace.Labels
 	}
+	var egress, ingress []string
+	for _, protocol := range []string{"ip", "ip6"} {
+		w.protocol, w.pods = protocol, onPodNetwork(pods, protocol == "ip6")
+		egress = append(egress, w.chain(networkingv1.PolicyTypeEgress, "saddr", "daddr")...)
+		ingress = append(ingress, w.chain(networkingv1.PolicyTypeIngress, "daddr", "saddr")...)
+	}
+	return fmt.Sprintf(ruleset, strings.Join(egress, "\n"), strings.Join(ingress, "\n")), w.err
+}
+
+// onPodNetwork returns the pods that have an address of one family, with that address as their PodIP.
+func onPodNetwork(pods []corev1.Pod, ipv6 bool) (found []corev1.Pod) {
 	for _, pod := range pods {
-		if !pod.Spec.HostNetwork && pod.Status.PodIP != "" && pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed {
-			w.pods = append(w.pods, pod)
+		if pod.Spec.HostNetwork || pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed {
+			continue
+		}
+		for _, address := range pod.Status.PodIPs {
+			if strings.Contains(address.IP, ":") == ipv6 {
+				pod.Status.PodIP = address.IP
+				found = append(found, pod)
+			}
 		}
 	}
-	script := fmt.Sprintf(ruleset, w.chain(networkingv1.PolicyTypeEgress, "saddr", "daddr"), w.chain(networkingv1.PolicyTypeIngress, "daddr", "saddr"))
-	return script, w.err
+	return found
 }
 
 // chain returns what is accepted in one direction. own and other name the address fields of the pod and of its peer.
-func (w *world) chain(direction networkingv1.PolicyType, own, other string) string {
-	var lines []string
+func (w *world) chain(direction networkingv1.PolicyType, own, other string) (lines []string) {
 	for _, pod := range w.pods {
-		match, isolated := "ip "+own+" "+pod.Status.PodIP, false
+		match, isolated := w.protocol+" "+own+" "+pod.Status.PodIP, false
 		for _, policy := range w.policies {
 			if policy.Namespace != pod.Namespace || !slices.Contains(policy.Spec.PolicyTypes, direction) || !w.selects(&policy.Spec.PodSelector, pod.Labels) {
 				continue
@@ -79,7 +99,7 @@ func (w *world) chain(direction networkingv1.PolicyType, own, other string) stri
 		}
 	}
 	slices.Sort(lines)
-	return strings.Join(lines, "\n")
+	return lines
 }
 
 // rulesOf returns the rules of either direction in one form.
@@ -112,7 +132,7 @@ func (w *world) peers(peers []networkingv1.NetworkPolicyPeer, namespace, field s
 		for _, pod := range w.pods {
 			if (peer.NamespaceSelector != nil || pod.Namespace == namespace) &&
 				w.selects(peer.NamespaceSelector, w.namespaces[pod.Namespace]) && w.selects(peer.PodSelector, pod.Labels) {
-				matches = append(matches, " ip "+field+" "+pod.Status.PodIP)
+				matches = append(matches, " "+w.protocol+" "+field+" "+pod.Status.PodIP)
 			}
 		}
 	}

@@ -136,14 +136,19 @@ const probeRules = `table ip probe {
 		type filter hook forward priority 0;
 		ct state new reject
 	}
+}
+table inet probe {
+	chain policies {
+		type filter hook forward priority 0;
+	}
 }`
 
 func probeFilter(tools hostinit.Runtime) error {
 	command := exec.Command(tools.Find("nft"), probeRules)
 	command.Env = tools.Environment()
 	if output, err := command.CombinedOutput(); err != nil {
-		return fmt.Errorf("missing kernel feature: nftables with NAT (modules nf_tables, nft_chain_nat, nft_nat, nft_masq, nft_ct, "+
-			"nft_fib_ipv4, nft_numgen, nft_reject_ipv4): %w: %s", err, bytes.TrimSpace(output))
+		return fmt.Errorf("missing kernel feature: nftables with NAT and the inet family (modules nf_tables, nft_chain_nat, "+
+			"nft_nat, nft_masq, nft_ct, nft_fib_ipv4, nft_numgen, nft_reject_ipv4): %w: %s", err, bytes.TrimSpace(output))
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ import (
 var errNoOperator = errors.New("no operator is running")
 
 // operatorDeadline is how long an operator may take to end or to be started.
-const operatorDeadline = 30 * time.Second
+const operatorDeadline = time.Minute
 
 // operator does an act of package faults, and records while it keeps the operator down.
 func (p *Player) operator(ctx, background context.Context, act string) error {
@@ -37,6 +37,12 @@ func (p *Player) operator(ctx, background context.Context, act string) error {
 	if p.scenario.OperatorPod && harm.Undo == "" {
 		// recordUsage records that it is down.
 		return unix.Kill(pid, signal)
+	}
+	if p.scenario.OperatorPod && harm.Holds {
+		if _, err := control.Ask(control.Request{Operation: control.Operator, Action: act}); err != nil {
+			return err
+		}
+		return p.awaitOperator(ctx, undone)
 	}
 	if !undone {
 		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.OperatorDown})

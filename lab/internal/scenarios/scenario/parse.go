@@ -328,8 +328,12 @@ func (s *Scenario) check(root *yaml.Node) error {
 		return at(root, "delayed", "the bootstrap host becomes one of several hosts that people provide: set bootstrap and user-provisioned, and 3 or 5 control-planes")
 	case s.FormerOperator && (s.Bootstrap || s.ByHand || s.PrivateEtcd || s.CertificatesLive > 0 || len(s.IPFamilies) > 0):
 		return at(root, "former-operator", "the operator takes over a cluster that runs: leave out bootstrap, by-hand, private-etcd, certificates-live and ip-families")
-	case s.OperatorPod && (s.ByHand || s.Release != "" || s.FormerOperator || s.CertificatesLive > 0 || len(s.IPFamilies) > 0):
-		return at(root, "operator-pod", "operator-pod cannot be combined with by-hand, release, former-operator, certificates-live or ip-families")
+	case s.OperatorPod && s.ByHand:
+		return at(root, "operator-pod", "operator-pod cannot be combined with by-hand")
+	case s.OperatorOn != "" && !(s.OperatorPod && s.beginsWith(s.OperatorOn)):
+		return at(root, "operator-on", "operator-on must be a victim or a master that the lab begins with, and needs `operator-pod: true`")
+	case s.ShortLease && !s.OperatorPod:
+		return at(root, "short-lease", "short-lease needs `operator-pod: true`")
 	case s.APIServerPods && (s.Bootstrap || s.FormerOperator || s.PrivateEtcd):
 		return at(root, "api-server-pods", "api-server-pods cannot be combined with bootstrap, former-operator or private-etcd")
 	case s.Release != "" && (!s.Bootstrap || strings.Trim(s.Release, "0123456789abcdef") != ""):
@@ -353,6 +357,10 @@ func (s *Scenario) check(root *yaml.Node) error {
 	}
 	for _, step := range s.Steps {
 		switch action := step.Action.(type) {
+		case *Operator:
+			if harm, _ := faults.NamedOnOperator(action.Do); s.OperatorPod && harm.Cuts {
+				return &Error{Line: step.Line, Text: "the lab cannot partition an operator that is a pod: partition its host"}
+			}
 		case *Assert:
 			if names[action.Name] {
 				return &Error{Line: step.Line, Text: fmt.Sprintf("two assertions are called %s", quote(action.Name))}
@@ -366,6 +374,15 @@ func (s *Scenario) check(root *yaml.Node) error {
 		}
 	}
 	return nil
+}
+
+func (s *Scenario) beginsWith(master string) bool {
+	for i := range s.ControlPlanes - s.Arbiters {
+		if master == fmt.Sprintf("master-%d", i) {
+			return true
+		}
+	}
+	return false
 }
 
 func oneOfEach(families []string) bool {

@@ -50,11 +50,15 @@ type Scenario struct {
 	// stopped until a step starts it. In any scenario, command `former-operator come-back IMAGE`
 	// plays the way back.
 	FormerOperator bool `yaml:"former-operator"`
-	// OperatorPod runs the operator as the Deployment of its manifests, with Services and NetworkPolicies. Its faults are then
-	// those of its host, and the step `operator` can only send signals.
+	// OperatorPod runs the operator as the Deployment of its manifests, with Services and NetworkPolicies. The step `operator`
+	// then stops and starts it by scaling, and cannot partition it. Without, the operator is a process beside the hosts.
 	OperatorPod bool `yaml:"operator-pod"`
+	// OperatorOn is the node that the scheduler prefers for that pod. If its node dies, it takes minutes to move.
+	OperatorOn string `yaml:"operator-on"`
+	// ShortLease gives that pod a lease of 15 s. After a kill or a power cut, the next one otherwise waits over two minutes.
+	ShortLease bool `yaml:"short-lease"`
 	// Release is a commit of this repository whose operator installs the cluster. It is image `released`; writing
-	// OPERATOR_IMAGE=operator into operator.environment upgrades to the present build.
+	// OPERATOR_IMAGE=operator into operator.environment upgrades to the present build. For a pod, edit its Deployment.
 	Release string `yaml:"release"`
 	// ByHand runs no operator: the steps do its part.
 	ByHand bool `yaml:"by-hand"`
