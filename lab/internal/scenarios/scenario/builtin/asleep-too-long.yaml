@@ -1,6 +1,7 @@
 name: asleep-too-long
 about: All hosts are switched off until every certificate of etcd has expired; one command on each host wakes the cluster, and the operator replaces the signer that it made.
 control-planes: 3
+operator-pod: true
 api-server-operator: true
 certificates-live: 4m
 load: {clients: 4, writes: 200}
@@ -50,7 +51,7 @@ steps:
     command:
     - sh
     - -c
-    - 'signer() { kubectl get secret -n openshift-etcd $$1 -o jsonpath="{.data.tls\.crt}"; }; test "$$(signer etcd-signer)" = "$$(signer etcd-signer-in-use)"'
+    - 'signer() { kubectl get secret -n openshift-etcd $$1 -o jsonpath="{.data.tls\.crt}"; }; test -n "$$(signer etcd-signer)" && test "$$(signer etcd-signer)" = "$$(signer etcd-signer-in-use)"'
     within: 6m
 - expect:
     condition: {type: EtcdCertSignerControllerProgressing, status: "False"}

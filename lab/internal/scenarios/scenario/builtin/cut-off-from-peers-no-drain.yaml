@@ -3,7 +3,9 @@
 name: cut-off-from-peers-no-drain
 about: A member is cut off from its peers alone; its node is Ready and its guard as well, and another node is drained.
 control-planes: 3
-victims: [away, other]
+operator-pod: true
+operator-on: $spared
+victims: [away, other, spared]
 private-etcd: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -1,6 +1,7 @@
 name: drain-during-replacement
 about: An upgrade drains and reboots a node while a Machine is being replaced; that waits from the replacement's creation until the old member is removed, and goes on then.
 control-planes: 3
+operator-pod: true
 victims: [old, upgraded]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

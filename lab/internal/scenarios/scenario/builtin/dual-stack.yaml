@@ -1,6 +1,7 @@
 name: dual-stack
 about: A cluster has IPv6 and IPv4, IPv6 first; a Machine that has both is replaced.
 control-planes: 3
+operator-pod: true
 ip-families: [ipv6, ipv4]
 victims: [old]
 load: {clients: 6, writes: 240}
@@ -18,6 +19,19 @@ steps:
     within: 2m
 - expect:
     that: all(nodes, len(.addresses) == 2) and all(machines, len(.addresses) == 2)
+# The NetworkPolicies allow etcd's port, and not the kubelet's.
+- run:
+    command:
+    - bash
+    - -exc
+    - |
+      reach() { kubectl exec -n openshift-etcd-operator deployment/etcd-operator -- timeout 3 bash -c ": </dev/tcp/$$1"; }
+      addresses=$$(kubectl get node master-1 -o jsonpath='{.status.addresses[?(@.type=="InternalIP")].address}' | grep :)
+      for address in $$addresses; do
+        reach $$address/2379
+        reach $$address/10250 && exit 1 || test $$? = 124
+      done
+    within: 30s
 - create: {machine: master-3, like: $old}
 - wait:
     until: member("master-3").voter

@@ -1,6 +1,7 @@
 name: escape-hatch
 about: Somebody takes the hook from a Machine that is being deleted while its member votes and its replacement is held back; the hook does not come back, and the drain waits until the member has gone.
 control-planes: 3
+operator-pod: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -1,6 +1,7 @@
 name: faulty-build
 about: The etcd-member of one host cannot start etcd, and the host falls back to the previous build; then a new build of the operator reaches every host and restarts no member.
 control-planes: 3
+operator-pod: true
 victims: [poor]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
@@ -36,8 +37,10 @@ steps:
 - kill-etcd: {host: $poor}
 - wait: {until: 'not member("$poor").healthy', within: 30s}
 - wait: {until: healthyVoters == 3, within: 2m}
-- run: {command: [sh, -c, 'echo OPERATOR_IMAGE=operator:next > operator.environment']}
-- operator: {do: restart}
+- operator: {do: stop}
+- run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator:next']}
+- run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator OPERATOR_IMAGE=operator:next']}
+- operator: {do: start}
 - run: {command: [bash, brought, 'operator:next'], within: 3m}
 # The faulty build is gone, and was not kept as the previous one.
 - run:

@@ -1,6 +1,7 @@
 name: foreign-hook
 about: Other controllers own hooks and annotations on the very Machine that is deleted, and write to it all the time; nobody's entries are lost, and the Machine is removed when they let it go.
 control-planes: 3
+operator-pod: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -1,7 +1,9 @@
 name: host-dies-during-rollout
 about: A host dies just as a new revision begins to roll; nobody else is restarted until it is back, and then all get the revision.
 control-planes: 3
-victims: [dead]
+operator-pod: true
+operator-on: $spared
+victims: [dead, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 15s
 min-voters: 3

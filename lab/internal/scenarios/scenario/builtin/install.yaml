@@ -1,8 +1,10 @@
 name: install
 about: A new cluster begins on a bootstrap host and moves to three nodes, the last of which comes late; meanwhile the installer's manifests are applied again and again.
 control-planes: 3
+operator-pod: true
+operator-on: $spared
 bootstrap: true
-victims: [late]
+victims: [late, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 deadline: 8m

@@ -1,6 +1,7 @@
 name: ipv6
 about: A cluster has IPv6 and nothing else; a Machine is replaced.
 control-planes: 3
+operator-pod: true
 ip-families: [ipv6]
 victims: [old]
 load: {clients: 6, writes: 240}
@@ -16,6 +17,19 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 2m
+# The NetworkPolicies allow etcd's port, and not the kubelet's.
+- run:
+    command:
+    - bash
+    - -exc
+    - |
+      reach() { kubectl exec -n openshift-etcd-operator deployment/etcd-operator -- timeout 3 bash -c ": </dev/tcp/$$1"; }
+      addresses=$$(kubectl get node master-1 -o jsonpath='{.status.addresses[?(@.type=="InternalIP")].address}' | grep :)
+      for address in $$addresses; do
+        reach $$address/2379
+        reach $$address/10250 && exit 1 || test $$? = 124
+      done
+    within: 30s
 - create: {machine: master-3, like: $old}
 - wait:
     until: member("master-3").voter

@@ -1,7 +1,9 @@
 name: kubelet-stopped
 about: The kubelet of a node has stopped, etcd on it lives, and a new revision can never get there; its Machine is deleted and its member is removed all the same when a replacement votes, and the others take the revision then.
 control-planes: 3
-victims: [old]
+operator-pod: true
+operator-on: $spared
+victims: [old, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [$old]

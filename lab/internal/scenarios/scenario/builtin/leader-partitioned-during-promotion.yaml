@@ -1,7 +1,9 @@
 name: leader-partitioned-during-promotion
 about: The leader is cut off in the moment in which a learner is to be promoted; that waits until the leader is back, since it would be the fourth voter beside one that does not answer.
 control-planes: 3
-victims: [old, leader]
+operator-pod: true
+operator-on: $spared
+victims: [old, leader, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [$old]

@@ -1,6 +1,7 @@
 name: learner-host-dies
 about: The host of a new member dies before the member votes, and its Machine is deleted; the learner is removed and never promoted.
 control-planes: 3
+operator-pod: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [master-3]

@@ -1,6 +1,7 @@
 name: learner-partitioned
 about: A learner that is in sync is cut off just before its promotion; it does not vote before it is back, and all else goes on.
 control-planes: 3
+operator-pod: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

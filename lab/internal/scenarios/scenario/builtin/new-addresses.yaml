@@ -1,8 +1,11 @@
 name: new-addresses
 about: One host reboots with another address, and the operator updates its member; then all get new ones while the cluster is off, and one command on each brings quorum back.
 control-planes: 3
+operator-pod: true
+operator-on: $spared
+short-lease: true
 api-server-operator: true
-victims: [moved]
+victims: [moved, spared]
 load: {clients: 4, writes: 200}
 min-voters: 3
 deadline: 12m
@@ -55,7 +58,6 @@ steps:
       done
     within: 1m
 - run: {command: [kubectl, get, nodes], within: 2m}
-- operator: {do: start}
 - wait:
     until: healthyVoters == 3 and all(members, .address in endpoints) and budget.disruptionsAllowed == 1
     within: 4m

@@ -1,6 +1,8 @@
 name: one-to-three
 about: A single node gets two more and grows to three voters with no setting changed; from then on it is guarded, and three stay desired.
 control-planes: 1
+operator-pod: true
+short-lease: true
 load: {clients: 4, writes: 200}
 max-write-gap: 10s
 gone: [master-2]

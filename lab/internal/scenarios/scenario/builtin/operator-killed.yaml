@@ -1,6 +1,8 @@
 name: operator-killed
 about: The operator is killed while a replacement joins, and again after it has removed the old member and before it has taken the hook away; it finishes all the same.
 control-planes: 3
+operator-pod: true
+short-lease: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

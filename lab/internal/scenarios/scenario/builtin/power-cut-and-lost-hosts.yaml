@@ -2,8 +2,8 @@
 name: power-cut-and-lost-hosts
 about: After a long power cut one host stays off, and the administrator ends the wait for it; then a second one fails, the last goes on alone, and both return and join.
 control-planes: 3
-# It stays on, or the lab would give up when its API server finds no etcd.
-workers: 1
+operator-pod: true
+short-lease: true
 min-voters: 1
 load: {clients: 4, writes: 200}
 deadline: 20m
@@ -16,6 +16,7 @@ steps:
 - terminate: {host: master-2}
 # A host tells by the time of its WAL how long it was off.
 - run: {command: [sh, -c, 'touch -d "1 hour ago" hosts/master-*/root/var/lib/etcd/member/wal/*']}
+- sleep: {for: 3s}
 - start: {host: master-0}
 - start: {host: master-1}
 - run:

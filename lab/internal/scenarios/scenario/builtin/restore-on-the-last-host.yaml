@@ -1,6 +1,8 @@
 name: restore-on-the-last-host
 about: A bank writes for minutes, and two of three hosts are destroyed; a backup is restored on the third, the cluster grows with new Machines, and the books are right.
 control-planes: 3
+operator-pod: true
+operator-on: $last
 victims: [last, second, third]
 load: {clients: 6, writes: 200}
 gone: [$second, $third]

@@ -1,6 +1,7 @@
 name: slow-member
 about: One member hangs for half a minute and more; what the others do is seen and reported in time, and so is that it hangs.
 control-planes: 3
+operator-pod: true
 victims: [hangs, third]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -1,6 +1,7 @@
 name: two-addresses
 about: A Machine reports a second address before the one that its member has; being deleted, it keeps the hook for as long as that is a member.
 control-planes: 3
+operator-pod: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

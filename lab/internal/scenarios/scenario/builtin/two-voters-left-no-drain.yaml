@@ -1,7 +1,9 @@
 name: two-voters-left-no-drain
 about: A dead member has been removed and two voters are left; an upgrade drains one of their nodes, which is refused until a third votes again.
 control-planes: 3
-victims: [dead, other]
+operator-pod: true
+operator-on: $spared
+victims: [dead, other, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 15s
 min-voters: 2

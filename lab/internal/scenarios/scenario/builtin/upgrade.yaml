@@ -1,6 +1,7 @@
 name: upgrade
 about: The disk of one member has changed a key when another etcd is rolled out under load; nobody gets it until that member has joined anew, and then all do.
 control-planes: 3
+operator-pod: true
 victims: [damaged]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
@@ -25,8 +26,7 @@ steps:
       places=$$(grep -abo the-right-value "$$db") || exit 1
       for at in $$places; do printf T | dd of="$$db" bs=1 seek="$${at%%:*}" conv=notrunc status=none; done
     within: 20s
-- run: {command: [sh, -c, 'echo IMAGE=next-etcd OPERATOR_IMAGE_VERSION=next OPERAND_IMAGE_VERSION=next > operator.environment'], within: 10s}
-- operator: {do: restart}
+- run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator IMAGE=next-etcd OPERATOR_IMAGE_VERSION=next OPERAND_IMAGE_VERSION=next']}
 - expect:
     condition: {type: ComparisonControllerDegraded, status: "True", reason: VotersDiffer, contains: the data of $damaged}
     within: 2m
