@@ -1,7 +1,9 @@
 name: dead-host
 about: A host with a member dies and its Machine is deleted; the dead member is removed first, without waiting for a replacement, and one joins afterwards.
 control-planes: 3
-victims: [dead, other]
+operator-pod: true
+operator-on: $spared
+victims: [dead, other, spared]
 # `make test` plays this on any machine, so the load leaves room on two slow cores.
 load: {clients: 6, writes: 60}
 max-write-gap: 15s

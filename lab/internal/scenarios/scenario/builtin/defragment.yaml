@@ -1,6 +1,7 @@
 name: defragment
 about: Half of etcd's database is free space; each member is defragmented, the leader last, while clients write and others keep their leases.
 control-planes: 3
+operator-pod: true
 load: {clients: 6, writes: 240}
 max-write-gap: 5s
 deadline: 30m

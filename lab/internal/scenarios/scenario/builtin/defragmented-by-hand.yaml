@@ -1,6 +1,8 @@
 name: defragmented-by-hand
 about: A person defragments a member, which takes long; the operator restarts and a rollout is due, and no etcd is restarted until the member is done.
 control-planes: 3
+operator-pod: true
+short-lease: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 deadline: 12m

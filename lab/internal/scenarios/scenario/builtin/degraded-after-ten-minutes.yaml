@@ -1,6 +1,7 @@
 name: degraded-after-ten-minutes
 about: A controller has been Degraded for nine minutes; the ClusterOperator shows its text at once, and is Degraded a minute later.
 control-planes: 3
+operator-pod: true
 load: {clients: 6, writes: 240}
 deadline: 10m
 steps:

@@ -1,6 +1,7 @@
 name: disabled-and-forgotten
 about: An administrator disables etcd on one host and forgets it; conditions and explain say so, nobody is told to delete the Machine, and their remedy brings the member back.
 control-planes: 3
+operator-pod: true
 victims: [idle]
 load: {clients: 4, writes: 200}
 max-write-gap: 10s

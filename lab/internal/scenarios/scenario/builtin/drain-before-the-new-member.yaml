@@ -1,6 +1,7 @@
 name: drain-before-the-new-member
 about: A new Machine exists and has no Node yet when somebody drains a node; that is refused until the new member votes, though all three old ones are well.
 control-planes: 3
+operator-pod: true
 victims: [old, drained]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -1,6 +1,7 @@
 name: extra-machines
 about: There are five Machines and four voters, since no more may vote; drains pass all the same, one at a time.
 control-planes: 3
+operator-pod: true
 victims: [first, second]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

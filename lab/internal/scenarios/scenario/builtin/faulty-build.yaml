@@ -2,7 +2,7 @@ name: faulty-build
 about: The etcd-member of one host cannot start etcd, and the host falls back to the previous build; then a new build of the operator reaches every host and restarts no member.
 control-planes: 3
 operator-pod: true
-victims: [poor]
+victims: [poor, interrupted]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 min-voters: 3
@@ -25,6 +25,15 @@ steps:
       END
       bash brought operator
     within: 2m
+# An interrupted start is no reason to fall back from a build that has started etcd before.
+- run:
+    command: [sh, -c, 'cd hosts/$interrupted/root/etc/kubernetes/static-pod-resources/etcd-host && test -x bin/etcd-member.previous && touch start-pending']
+- kill-etcd: {host: $interrupted}
+- run: {command: [test, '!', -e, hosts/$interrupted/root/etc/kubernetes/static-pod-resources/etcd-host/start-pending], within: 1m}
+- wait: {until: healthyVoters == 3 and budget.disruptionsAllowed == 1, within: 2m}
+- run:
+    command: [sh, -c, 'cat hosts/$interrupted/root/var/log/pods/openshift-etcd_etcd-*/etcd/*.log > started && ! grep "using the previous build" started']
+    within: 5s
 - run:
     command:
     - bash

@@ -1,6 +1,9 @@
 name: gathers-of-faults
 about: A must-gather is taken during each of ten faults, the mildest first; explain names that fault first, although the logs still show the earlier ones.
 control-planes: 3
+operator-pod: true
+operator-on: master-0
+short-lease: true
 # So there is an API server to gather from while etcd has no quorum.
 private-etcd: true
 load: {clients: 4, writes: 200}

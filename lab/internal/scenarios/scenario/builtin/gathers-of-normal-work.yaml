@@ -1,6 +1,7 @@
 name: gathers-of-normal-work
 about: The plugin judges a running cluster of the stock operator. Must-gathers are then taken all through a take-over, an upgrade and a replacement, and none raises an alarm.
 control-planes: 3
+operator-pod: true
 former-operator: true
 load: {clients: 4, writes: 200}
 max-write-gap: 10s
@@ -31,8 +32,7 @@ steps:
 - run:
     command: [bash, -c, 'oc-etcd explain -o json | tee log/live-ours.json | tr -d " \n" | grep -q "\"source\":\"live\".*\"verdict\":\"Healthy\""']
     within: 1m
-- run: {command: [sh, -c, 'echo IMAGE=next-etcd OPERATOR_IMAGE_VERSION=next OPERAND_IMAGE_VERSION=next > operator.environment']}
-- operator: {do: restart}
+- run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator IMAGE=next-etcd OPERATOR_IMAGE_VERSION=next OPERAND_IMAGE_VERSION=next']}
 - run:
     command: [lab-gather, during, upgrade, sh, -c, 'test "$$(kubectl get etcd cluster -o jsonpath="{.status.nodeStatuses[*].currentRevision}")" = "9 9 9"']
     within: 6m

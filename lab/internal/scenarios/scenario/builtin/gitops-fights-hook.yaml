@@ -1,6 +1,7 @@
 name: gitops-fights-hook
 about: A tool strips the hook from a Machine every 3 seconds, and another one from a new Machine as soon as it is there; the operator writes it at growing intervals, says once who might do it, and gives the new Machine no vote.
 control-planes: 3
+operator-pod: true
 victims: [fought]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

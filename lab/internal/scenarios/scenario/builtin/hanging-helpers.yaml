@@ -1,6 +1,7 @@
 name: hanging-helpers
 about: The containers beside etcd hang on all hosts; etcd goes on, nothing is installed, and none of its processes is started again.
 control-planes: 3
+operator-pod: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 deadline: 6m

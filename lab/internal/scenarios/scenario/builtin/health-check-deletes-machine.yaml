@@ -1,7 +1,9 @@
 name: health-check-deletes-machine
 about: A MachineHealthCheck watches the control plane; a host is lost, the check deletes its Machine, and the member is replaced without anybody's help.
 control-planes: 3
-victims: [dead]
+operator-pod: true
+operator-on: $spared
+victims: [dead, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 15s
 min-voters: 2

@@ -1,6 +1,7 @@
 name: hold-during-rollout
 about: A hold begins while a node installs a revision; that install finishes and no other starts. When the hold expires the rollout goes on, except on a held Node, which follows when it is resumed.
 control-planes: 3
+operator-pod: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 deadline: 8m

@@ -1,6 +1,7 @@
 name: hook-of-an-older-operator
 about: The operator starts on a cluster whose Machines have no hook, and again on one whose hooks an older version wrote as another field manager; all are there, and the one that must go goes.
 control-planes: 3
+operator-pod: true
 victims: [old, second, third]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

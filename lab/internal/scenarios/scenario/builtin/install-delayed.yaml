@@ -1,6 +1,7 @@
 name: install-delayed
 about: A cluster is installed on three computers; the bootstrap host is removed when two nodes vote, and comes back as the third node, with the same address.
 control-planes: 3
+operator-pod: true
 bootstrap: true
 delayed: true
 user-provisioned: true

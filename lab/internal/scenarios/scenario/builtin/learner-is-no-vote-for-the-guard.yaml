@@ -1,7 +1,9 @@
 name: learner-is-no-vote-for-the-guard
 about: Two voters are left, and a learner with a Ready guard; an upgrade drains a voter's node, which is refused until the learner votes.
 control-planes: 3
-victims: [dead, other]
+operator-pod: true
+operator-on: $spared
+victims: [dead, other, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 15s
 min-voters: 2

@@ -1,6 +1,7 @@
 name: lost-data
 about: Somebody deletes all data of a member under load; the operator removes the member, and its host joins again by itself.
 control-planes: 3
+operator-pod: true
 victims: [wiped]
 load: {clients: 6, writes: 240}
 max-write-gap: 2s

@@ -1,6 +1,7 @@
 name: lost-manifest
 about: The manifest of etcd's pod is deleted on one host; the operator leaves it alone for two minutes and says so, then installs the same revision there again, and touches no other member.
 control-planes: 3
+operator-pod: true
 victims: [poor]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -1,6 +1,7 @@
 name: machine-deleted-at-the-moment-of-promotion
 about: The Machine of a learner is deleted in the moment in which it is to be promoted; whether it came to vote or not, its member is removed and then the Machine.
 control-planes: 3
+operator-pod: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [master-3]

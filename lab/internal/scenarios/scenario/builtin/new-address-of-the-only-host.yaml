@@ -1,6 +1,8 @@
 name: new-address-of-the-only-host
 about: A single node reboots with another address; it gets certificates, a peer URL and endpoints for it by itself.
 control-planes: 1
+operator-pod: true
+short-lease: true
 load: {clients: 4, writes: 200}
 deadline: 7m
 steps:
@@ -14,7 +16,6 @@ steps:
 - sleep: {for: 3s}
 - start: {host: master-0}
 - run: {command: [kubectl, get, nodes], within: 2m}
-- operator: {do: start}
 - wait:
     until: healthyVoters == 1 and member("master-0").address in node("master-0").addresses and member("master-0").address in endpoints
     within: 3m

@@ -1,9 +1,11 @@
 name: new-address-without-machines
 about: One of three hosts of a dual-stack cluster without Machines reboots with other addresses; its member gets a new IPv6 peer URL.
 control-planes: 3
+operator-pod: true
+operator-on: $spared
 user-provisioned: true
 ip-families: [ipv6, ipv4]
-victims: [moved]
+victims: [moved, spared]
 load: {clients: 4, writes: 200}
 max-write-gap: 10s
 deadline: 7m

@@ -1,6 +1,7 @@
 name: new-member-paused-right-after-promotion
 about: The replacement's host hangs as soon as its member votes; the old member, which is not needed any more by number, stays until the new one answers.
 control-planes: 3
+operator-pod: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -1,6 +1,7 @@
 name: redeployment-during-replacement
 about: Somebody forces a redeployment while a Machine is being replaced; each member restarts once, one at a time, and the replacement ends as well.
 control-planes: 3
+operator-pod: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

@@ -1,6 +1,7 @@
 name: release-to-release
 about: The first release installs a cluster and takes a backup. The present build upgrades it under load and restores that backup, and then the first release comes back.
 control-planes: 3
+operator-pod: true
 bootstrap: true
 release: 75dd7b18
 load: {clients: 6, writes: 200}
@@ -27,8 +28,10 @@ steps:
       END
       bash hosts-have release-75dd7b18/etcd-member
 - assert: {name: one member is away at a time in the upgrade, that: healthyVoters >= 2}
-- run: {command: [sh, -c, 'echo OPERATOR_IMAGE=operator > operator.environment']}
-- operator: {do: restart}
+- operator: {do: stop}
+- run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
+- run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator OPERATOR_IMAGE=operator']}
+- operator: {do: start}
 - wait: {until: 'revision > 1 and healthyVoters == 3 and all(revisions, .current == revision and .target == 0)', within: 6m}
 - run: {command: [bash, hosts-have, etcd-member], within: 2m}
 - release: {name: one member is away at a time in the upgrade}
@@ -38,9 +41,20 @@ steps:
 - wait: {until: 'healthyVoters == 3 and revision > 100 and all(revisions, .current == revision and .target == 0)', within: 10m}
 - run:
     command: [sh, -c, 'kubectl get configmaps > restored && grep before-the-backup restored && ! grep after-the-backup restored']
-- assert: {name: one member is away at a time in the rollback, that: healthyVoters >= 2}
-- run: {command: [sh, -c, 'kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision} > revision && rm operator.environment']}
-- operator: {do: restart}
+# The backup has the Deployment of the first release, so the restore has undone the upgrade.
+- run: {command: [bash, hosts-have, release-75dd7b18/etcd-member], within: 6m}
+- assert: {name: one member is away at a time after the restore, that: healthyVoters >= 2}
+- operator: {do: stop}
+- run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
+- run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator OPERATOR_IMAGE=operator']}
+- operator: {do: start}
+- run: {command: [bash, hosts-have, etcd-member], within: 6m}
+- wait: {until: 'healthyVoters == 3 and all(revisions, .current == revision and .target == 0)', within: 6m}
+- run: {command: [sh, -c, 'kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision} > revision']}
+- operator: {do: stop}
+- run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=released']}
+- run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator OPERATOR_IMAGE=released']}
+- operator: {do: start}
 - run:
     command: [sh, -c, 'test "$$(kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision})" -gt "$$(cat revision)"']
     within: 2m

@@ -1,6 +1,7 @@
 name: replace-under-hold
 about: An upgrade waits for a hold, and a Machine is replaced meanwhile; the replacement finishes, no survivor restarts, and drains are allowed afterwards.
 control-planes: 3
+operator-pod: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
@@ -14,8 +15,7 @@ steps:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1 and len(revisions) == 3 and all(revisions, .current == 1)
     within: 2m
 - run: {command: [oc-etcd, hold, --for, 1h], within: 15s}
-- run: {command: [sh, -c, 'echo IMAGE=next-etcd OPERATOR_IMAGE_VERSION=next OPERAND_IMAGE_VERSION=next > operator.environment'], within: 10s}
-- operator: {do: restart}
+- run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator IMAGE=next-etcd OPERATOR_IMAGE_VERSION=next OPERAND_IMAGE_VERSION=next']}
 - expect:
     condition: {type: InstallerControllerProgressing, status: "True", reason: InstallHeld}
     within: 90s

@@ -2,6 +2,8 @@
 name: restore-after-replacement
 about: A Machine is replaced between a backup and its restore, and the restored host loses power; the new Machine is kept, and the cluster grows back to three voters by itself.
 control-planes: 3
+operator-pod: true
+short-lease: true
 load: {clients: 6, writes: 200}
 gone: [master-2]
 deadline: 20m

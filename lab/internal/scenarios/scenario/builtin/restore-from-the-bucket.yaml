@@ -2,6 +2,7 @@
 name: restore-from-the-bucket
 about: One Secret switches on off-site copies; etcd's data and all backups are wiped on all three hosts, and the cluster comes back from the bucket.
 control-planes: 3
+operator-pod: true
 load: {clients: 6, writes: 200}
 deadline: 20m
 steps:

@@ -1,6 +1,8 @@
 name: restore-progress
 about: While a restored cluster grows back, one condition and explain say how far it is and nothing gives advice; after that, a failed member gets the usual advice.
 control-planes: 3
+operator-pod: true
+operator-on: master-0
 min-voters: 1
 load: {clients: 6, writes: 200}
 deadline: 20m

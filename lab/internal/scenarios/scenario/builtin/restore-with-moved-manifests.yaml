@@ -1,6 +1,7 @@
 name: restore-with-moved-manifests
 about: An administrator restores as OpenShift 4.17 and earlier describe it, moving manifest and data away on two hosts; no manifest comes back meanwhile, and the cluster grows back without another outage.
 control-planes: 3
+operator-pod: true
 min-voters: 1
 load: {clients: 6, writes: 200}
 deadline: 20m

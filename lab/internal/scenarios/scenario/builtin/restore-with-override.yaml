@@ -1,6 +1,7 @@
 name: restore-with-override
 about: An administrator restores as OpenShift 4.18 and later describe it, with etcd disabled on every host and the unsafe override set; the cluster grows back without another outage.
 control-planes: 3
+operator-pod: true
 min-voters: 1
 load: {clients: 6, writes: 200}
 deadline: 20m

@@ -1,7 +1,9 @@
 name: rollout-held-back
 about: A rollout does not get to the node of a voter; a Machine is deleted meanwhile, and its member stays until the rollout has arrived, though a replacement votes.
 control-planes: 3
-victims: [old, stuck]
+operator-pod: true
+operator-on: $spared
+victims: [old, stuck, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [$old]

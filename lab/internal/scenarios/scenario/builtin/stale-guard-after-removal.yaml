@@ -1,6 +1,7 @@
 name: stale-guard-after-removal
 about: A member is removed while its guard is Ready still, and two nodes are being drained at once; one of the drains passes and no more.
 control-planes: 3
+operator-pod: true
 victims: [old, first, second]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s

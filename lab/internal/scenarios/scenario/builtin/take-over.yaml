@@ -1,6 +1,7 @@
 name: take-over
 about: The operator starts on a cluster of the one that OpenShift ships today; certificates, members and data stay, and each member is restarted once for the new pod. Then the former operator comes back, and is taken over again.
 control-planes: 3
+operator-pod: true
 former-operator: true
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
@@ -21,7 +22,14 @@ steps:
     within: 1m
 - operator: {do: start}
 # What must-gather asks the operator.
-- run: {command: [sh, -c, 'kubectl get --kubeconfig=/dev/null --server=http://127.0.0.1:6060 --raw=/debug/pprof/ | grep -q goroutine'], within: 30s}
+- run:
+    command:
+    - sh
+    - -c
+    - |
+      kubectl exec -n openshift-etcd-operator deployment/etcd-operator -- bash -ec \
+        "exec 3<>/dev/tcp/127.0.0.1/6060; printf 'GET /debug/pprof/ HTTP/1.0\r\n\r\n' >&3; grep -q goroutine <&3"
+    within: 30s
 - wait: {until: revision == 8, within: 2m}
 - wait:
     until: len(revisions) == 3 and all(revisions, .current == 8 and .target == 0) and healthyVoters == 3

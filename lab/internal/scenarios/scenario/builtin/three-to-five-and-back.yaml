@@ -1,6 +1,7 @@
 name: three-to-five-and-back
 about: Three voters grow to five and shrink back; at four a condition names the setting, and no member leaves before it is lowered.
 control-planes: 3
+operator-pod: true
 victims: [old]
 load: {clients: 4, writes: 200}
 max-write-gap: 10s

@@ -2,7 +2,9 @@
 name: torn-log
 about: After a power cut the log of a member ends in zeroes; the operator removes the member, and its host sets the data aside and joins again.
 control-planes: 3
-victims: [torn, leader]
+operator-pod: true
+operator-on: $spared
+victims: [torn, leader, spared]
 load: {clients: 6, writes: 200}
 max-write-gap: 10s
 min-voters: 2

@@ -1,7 +1,9 @@
 name: two-dead-of-five
 about: Two of five hosts die for good; their members go one after the other, nobody else's etcd is restarted, and two replacements join.
 control-planes: 5
-victims: [first, second]
+operator-pod: true
+operator-on: $spared
+victims: [first, second, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 15s
 min-voters: 3

@@ -1,6 +1,7 @@
 name: two-drains-no-deadlock
 about: Two of five Machines are drained at once after their members have gone, and their guards, which cannot be Ready any more, hold each other up; the operator comes and deletes them, and both drains end.
 control-planes: 5
+operator-pod: true
 victims: [first, second]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
