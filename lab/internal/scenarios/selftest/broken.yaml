@@ -734,15 +734,12 @@
     begin: return 0
   breaks: the budget never allows an eviction that quorum cannot bear [I10 R7.2]
 - scenario: release-to-release
-  rule: R17.3
-  about: nobody joins a cluster of one
+  rule: R8.2
+  about: no voter counts as left, so none restarts for the upgrade
   changes:
-  - function: pkg/decide/membership.draft.considerAdds
-    begin: |
-      if len(p.SortedMembers) == 1 {
-        return
-      }
-  breaks: wait until healthyVoters == 3 and revision > 100
+  - function: pkg/decide/rollout.draft.survivors
+    begin: return 0, ""
+  breaks: wait until revision > 1 and
 - scenario: api-servers-follow
   rule: R14.3
   about: certificates are issued from a new signer before the API servers trust it
