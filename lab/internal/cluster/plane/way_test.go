@@ -79,6 +79,11 @@ func TestAWayCarriesUntilItIsCutAndAgainWhenItIsHealed(t *testing.T) {
 		if err := ask(connection); err != nil {
 			t.Fatalf("the way is open: %v", err)
 		}
+		w.held.Store(true)
+		if fresh, old := ask(dial()), ask(connection); fresh == nil || old != nil {
+			t.Errorf("while held, a new connection gets %v and an old one %v; want only the new one to fail", fresh, old)
+		}
+		w.held.Store(false)
 		w.cut()
 		if err := ask(connection); err == nil {
 			t.Error("a connection outlives the cut")
