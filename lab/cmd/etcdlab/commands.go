@@ -49,20 +49,25 @@ func newHost() *cobra.Command {
 		fmt.Fprintf(&help, "  %-16s %s\n", act.Name, act.Help)
 	}
 	return &cobra.Command{
-		Use:   "host NAME ACTION",
+		Use:   "host NAME ACTION [PEER]",
 		Short: "Power off, partition, pause a host, and undo it",
 		Long:  strings.TrimRight(help.String(), "\n"),
 		Args: func(_ *cobra.Command, arguments []string) error {
-			if len(arguments) != 2 {
+			if len(arguments) != 2 && len(arguments) != 3 {
 				return usageError{fmt.Errorf("want the host's name and an action, got %d arguments; see `etcdlab host --help`", len(arguments))}
 			}
-			if found, _ := faults.Named(arguments[1]); found == nil {
+			act, found := faults.ActNamed(arguments[1])
+			if !found {
 				return usageError{fmt.Errorf("unknown action %q; see `etcdlab host --help`", arguments[1])}
+			}
+			if err := act.CheckPeer(arguments[0], strings.Join(arguments[2:], "")); err != nil {
+				return usageError{err}
 			}
 			return nil
 		},
 		RunE: func(_ *cobra.Command, arguments []string) error {
-			_, err := control.Ask(control.Request{Operation: control.Host, Name: arguments[0], Action: arguments[1]})
+			peer := strings.Join(arguments[2:], "")
+			_, err := control.Ask(control.Request{Operation: control.Host, Name: arguments[0], Action: arguments[1], Peer: peer})
 			return err
 		},
 	}

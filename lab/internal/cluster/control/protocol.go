@@ -39,8 +39,10 @@ type Request struct {
 	Terminal bool
 	Name     string
 	Action   string
-	Role     string
-	Zone     string
+	// Peer is the other end of a link.
+	Peer string
+	Role string
+	Zone string
 	// Stop and Every are for a host that is slowed; 0 is the default.
 	Stop, Every time.Duration
 }

@@ -192,6 +192,8 @@ type target struct {
 	*hosts.Host
 	plane *Plane
 	name  string
+	// peer is the other end of a link.
+	peer string
 	// stop and every are the cycle of Slow.
 	stop, every time.Duration
 }
@@ -215,6 +217,17 @@ func (t target) NewAddress() error {
 	return nil
 }
 
+func (t target) AddAddress() error { return t.plane.manager().AddAddress(t.Host) }
+
+func (t target) CutLink(bothWays bool) error {
+	if err := t.plane.manager().CutLink(t.name, t.peer); err != nil || !bothWays {
+		return err
+	}
+	return t.plane.manager().CutLink(t.peer, t.name)
+}
+
+func (t target) HealLink() error { return t.plane.manager().HealLink(t.name, t.peer) }
+
 func (t target) SlowDisk() error {
 	if !t.plane.options.Fsync {
 		return errors.New("etcd does not sync in this lab: start it with --fsync, or put `fsync: true` into the scenario")
@@ -234,17 +247,19 @@ func (p *Plane) harm(request control.Request) error {
 	if manager == nil {
 		return errNoHosts
 	}
-	acts := faults.Acts()
-	i := slices.IndexFunc(acts, func(act faults.Act) bool { return act.Name == action })
-	if i < 0 {
+	act, found := faults.ActNamed(action)
+	if !found {
 		return fmt.Errorf("unknown action %q", action)
 	}
+	if err := act.CheckPeer(name, request.Peer); err != nil {
+		return err
+	}
 	host, err := manager.Host(name)
-	if err != nil && !acts[i].Early {
+	if err != nil && !act.Early {
 		return err
 	}
 	stop, every := cmp.Or(request.Stop, faults.SlowStop), cmp.Or(request.Every, faults.SlowEvery)
-	if err := acts[i].Do(target{host, p, name, stop, every}); err != nil {
+	if err := act.Do(target{host, p, name, request.Peer, stop, every}); err != nil {
 		return err
 	}
 	return p.cutPower()

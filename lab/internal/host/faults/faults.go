@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"fmt"
 	"syscall"
 	"time"
 
@@ -37,6 +38,10 @@ type Host interface {
 	LoseManifest() error
 	HoldBoot() error
 	NewAddress() error
+	AddAddress() error
+	// CutLink and HealLink are about the link to the peer that the request names.
+	CutLink(bothWays bool) error
+	HealLink() error
 }
 
 // Act is a step of scenarios, and an action of `etcdlab host`.
@@ -45,6 +50,19 @@ type Act struct {
 	Do         func(Host) error
 	// Early: the host need not exist yet.
 	Early bool
+	// Link: it is done to the link between the host and a second one, its peer.
+	Link bool
+}
+
+// CheckPeer returns what is wrong with the peer that is named for the act, or with its absence.
+func (a Act) CheckPeer(host, peer string) error {
+	switch {
+	case a.Link && (peer == "" || peer == host):
+		return fmt.Errorf("%s needs a peer: another host than %s", a.Name, host)
+	case !a.Link && peer != "":
+		return fmt.Errorf("%s takes no peer", a.Name)
+	}
+	return nil
 }
 
 // Effect is what becomes of the host's etcd member meanwhile.
@@ -70,6 +88,8 @@ type Fault struct {
 	Effect Effect
 	// OnEtcd: it is done to etcd's process, which has to run.
 	OnEtcd bool
+	// Moves: the host has another address afterwards.
+	Moves bool
 	// Often is how often random walks do it, compared with others; 0 is never.
 	Often int
 }
@@ -79,6 +99,7 @@ var (
 	start      = Act{Name: "start", Help: "power on", Do: Host.Start}
 	resume     = Act{Name: "resume", Help: "undo pause, or slow", Do: Host.Resume}
 	resumeEtcd = Act{Name: "resume-etcd", Help: "undo pause-etcd, or slow-etcd", Do: signalEtcd(unix.SIGCONT)}
+	healLink   = Act{Name: "heal-link", Help: "undo cut-link and cut-link-to, in both directions", Do: Host.HealLink, Early: true, Link: true}
 )
 
 // All are the faults of hosts.
@@ -137,7 +158,25 @@ var All = []Fault{
 	},
 	{
 		Act:    Act{Name: "new-address", Help: "give the host other IP addresses; one that runs is rebooted for that", Do: Host.NewAddress},
-		Effect: Down,
+		Effect: Down, Moves: true, Often: 1,
+	},
+	{
+		Act:   Act{Name: "add-address", Help: "give the Node other IP addresses without a reboot; etcd serves on at the old ones", Do: Host.AddAddress},
+		Moves: true, Often: 3,
+	},
+	{
+		Act: Act{
+			Name: "cut-link", Help: "silently drop all traffic of port 2380 between the host and PEER",
+			Do: func(h Host) error { return h.CutLink(true) }, Early: true, Link: true,
+		},
+		Undo: healLink, Often: 10,
+	},
+	{
+		Act: Act{
+			Name: "cut-link-to", Help: "silently drop the host's connections to port 2380 of PEER; those of PEER pass",
+			Do: func(h Host) error { return h.CutLink(false) }, Early: true, Link: true,
+		},
+		Undo: healLink, Often: 4,
 	},
 	{
 		Act:  Act{Name: "hold-boot", Help: "keep the host that the cloud makes for a Machine to come powered off, until start", Do: Host.HoldBoot, Early: true},
@@ -164,6 +203,18 @@ func Named(name string) (f *Fault, undone bool) {
 		}
 	}
 	return nil, false
+}
+
+// ActNamed returns the act of that name, which does a fault or undoes one.
+func ActNamed(name string) (act Act, found bool) {
+	f, undone := Named(name)
+	switch {
+	case f == nil:
+		return Act{}, false
+	case undone:
+		return f.Undo, true
+	}
+	return f.Act, true
 }
 
 // Acts are all acts, each once.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"net/netip"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,8 +19,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/process"
 )
 
-// peerPort is where etcd's members listen for each other.
-const peerPort = 2380
+// PeerPort is where etcd's members listen for each other.
+const PeerPort = 2380
 
 // Run is the life of a host. It returns when the lab closes the socket or when
 // the host cannot go on.
@@ -123,18 +124,37 @@ type host struct {
 }
 
 func (h *host) obey(command Command) error {
+	if addresses, found := strings.CutPrefix(string(command), addAddresses); found {
+		return h.addAddresses(strings.Fields(addresses))
+	}
 	switch command {
 	case StopKubelet:
 		return h.kubelet.want(false)
 	case StartKubelet:
 		return h.kubelet.want(true)
 	case CutPeers:
-		return network.CutPort(h.config.Addresses, peerPort)
+		return network.CutPort(h.config.Addresses, PeerPort)
 	case JoinPeers:
-		return network.JoinPort(h.config.Addresses, peerPort)
+		return network.JoinPort(h.config.Addresses, PeerPort)
 	default:
 		return fmt.Errorf("unknown command %q", command)
 	}
+}
+
+func (h *host) addAddresses(words []string) error {
+	var addresses []netip.Prefix
+	for _, word := range words {
+		address, err := netip.ParsePrefix(word)
+		if err != nil {
+			return err
+		}
+		addresses = append(addresses, address)
+	}
+	if err := errors.Join(network.AddAddresses(addresses), h.kubelet.want(false)); err != nil {
+		return err
+	}
+	h.config.Addresses = addresses
+	return h.kubelet.want(true)
 }
 
 func (h *host) kubeletCommand() *exec.Cmd {

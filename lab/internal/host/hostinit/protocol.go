@@ -76,7 +76,18 @@ const (
 	// undoes it.
 	CutPeers  Command = "cut-peers"
 	JoinPeers Command = "join-peers"
+	// addAddresses is followed by the addresses.
+	addAddresses = "add-addresses "
 )
+
+// AddAddresses is the command that gives a host more addresses, and restarts its kubelet with them as the Node's.
+func AddAddresses(addresses []netip.Prefix) Command {
+	command := addAddresses
+	for _, address := range addresses {
+		command += address.String() + " "
+	}
+	return Command(command)
+}
 
 // Answer is what a host replies to each message. An empty Error means done.
 type Answer struct {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"net/netip"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
 )
 
 // NewAddress gives a host addresses that no host has had. One that runs is powered off for that, and on again.
@@ -19,6 +21,25 @@ func (m *Manager) NewAddress(h *Host) error {
 		return nil
 	}
 	return h.Start()
+}
+
+// AddAddress gives a running host new addresses and restarts its kubelet with them. The old ones work until it reboots.
+func (m *Manager) AddAddress(h *Host) error {
+	return h.whileOn("add an address to", func() error {
+		if err := m.readdress(h); err != nil {
+			return err
+		}
+		return h.command(hostinit.AddAddresses(h.prefixes()))
+	})
+}
+
+// prefixes are the host's addresses with the masks of their networks.
+func (h *Host) prefixes() []netip.Prefix {
+	var prefixes []netip.Prefix
+	for i, network := range h.settings.Networks {
+		prefixes = append(prefixes, netip.PrefixFrom(h.Addresses[i], network.Bits()))
+	}
+	return prefixes
 }
 
 func (m *Manager) readdress(h *Host) error {

@@ -43,6 +43,7 @@ type Host struct {
 
 	settings Settings
 	folder   string
+	group    uint32
 
 	// disk is held while files are used; removed says that there is no disk.
 	disk    sync.Mutex
@@ -134,7 +135,7 @@ func (h *Host) start() error {
 		return err
 	}
 	h.state, h.partitioned = Running, false
-	if h.cable, err = network.Connect(fmt.Sprintf("host%d", cables.Add(1)), h.process.PID, h.Address); err != nil {
+	if h.cable, err = network.Connect(fmt.Sprintf("host%d", cables.Add(1)), h.process.PID, h.Address, h.group); err != nil {
 		return err
 	}
 	for _, address := range h.Addresses {
@@ -142,16 +143,14 @@ func (h *Host) start() error {
 			return err
 		}
 	}
-	var addresses []netip.Prefix
 	var gateways []netip.Addr
-	for i, network := range h.settings.Networks {
-		addresses = append(addresses, netip.PrefixFrom(h.Addresses[i], network.Bits()))
+	for _, network := range h.settings.Networks {
 		gateways = append(gateways, network.Addr())
 	}
 	return h.send(hostinit.Config{
 		Protocol:   hostinit.Protocol(),
 		Name:       h.Name,
-		Addresses:  addresses,
+		Addresses:  h.prefixes(),
 		Gateways:   gateways,
 		Root:       h.Root(),
 		Programs:   h.settings.Programs,

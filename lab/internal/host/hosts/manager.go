@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/certs"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/network"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/process"
 )
 
@@ -67,11 +68,14 @@ type Manager struct {
 	mu    sync.Mutex
 	hosts map[string]*Host
 	used  map[netip.Addr]bool
+	// groups has a number for each host name, and cut the links that the bridge drops.
+	groups map[string]uint32
+	cut    []network.Link
 }
 
 // NewManager returns a Manager without hosts.
 func NewManager(settings Settings) *Manager {
-	m := &Manager{settings: settings, hosts: map[string]*Host{}, used: map[netip.Addr]bool{}}
+	m := &Manager{settings: settings, hosts: map[string]*Host{}, used: map[netip.Addr]bool{}, groups: map[string]uint32{}}
 	for _, network := range settings.Networks {
 		m.used[network.Addr()] = true
 	}
@@ -96,6 +100,7 @@ func (m *Manager) Create(spec Spec) (*Host, error) {
 		Spec:     spec,
 		settings: m.settings,
 		folder:   filepath.Join(m.settings.Folder, spec.Name),
+		group:    m.group(spec.Name),
 		state:    Off,
 		slow:     map[string]*slowness{},
 	}

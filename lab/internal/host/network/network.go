@@ -41,12 +41,12 @@ type Cable struct {
 
 // Connect puts a new interface into the network namespace of process pid and
 // attaches its other end to the bridge. name is that end's name, at most 15
-// characters and unused.
+// characters and unused. group marks that end for LinkFilter.
 //
 // The interface's hardware address follows from the host's address, so that a
 // host that is powered on again is reached at once and not after its
 // neighbours' caches have expired.
-func Connect(name string, pid int, address netip.Addr) (*Cable, error) {
+func Connect(name string, pid int, address netip.Addr, group uint32) (*Cable, error) {
 	bridge, err := netlink.LinkByName(bridgeName)
 	if err != nil {
 		return nil, fmt.Errorf("find bridge: %w", err)
@@ -54,7 +54,7 @@ func Connect(name string, pid int, address netip.Addr) (*Cable, error) {
 	octets := address.AsSlice()
 	octets = octets[len(octets)-4:]
 	attrs := netlink.NewLinkAttrs()
-	attrs.Name = name
+	attrs.Name, attrs.Group = name, group
 	attrs.MasterIndex = bridge.Attrs().Index
 	veth := &netlink.Veth{
 		LinkAttrs:        attrs,
@@ -113,10 +113,8 @@ func SetUpGuest(addresses []netip.Prefix, gateways []netip.Addr) error {
 	if err != nil {
 		return fmt.Errorf("find interface %s: %w", GuestInterface, err)
 	}
-	for _, address := range addresses {
-		if err := netlink.AddrAdd(link, addressOf(address)); err != nil {
-			return fmt.Errorf("give address %s to %s: %w", address, GuestInterface, err)
-		}
+	if err := AddAddresses(addresses); err != nil {
+		return err
 	}
 	if err := netlink.LinkSetUp(link); err != nil {
 		return fmt.Errorf("bring %s up: %w", GuestInterface, err)
@@ -126,6 +124,20 @@ func SetUpGuest(addresses []netip.Prefix, gateways []netip.Addr) error {
 		route := &netlink.Route{LinkIndex: link.Attrs().Index, Gw: gateway.AsSlice()}
 		if err := netlink.RouteAdd(route); err != nil {
 			return fmt.Errorf("add default route through %s: %w", gateway, err)
+		}
+	}
+	return nil
+}
+
+// AddAddresses runs in a host: its interface gets these addresses besides those that it has.
+func AddAddresses(addresses []netip.Prefix) error {
+	link, err := netlink.LinkByName(GuestInterface)
+	if err != nil {
+		return fmt.Errorf("find interface %s: %w", GuestInterface, err)
+	}
+	for _, address := range addresses {
+		if err := netlink.AddrAdd(link, addressOf(address)); err != nil {
+			return fmt.Errorf("give address %s to %s: %w", address, GuestInterface, err)
 		}
 	}
 	return nil

@@ -112,7 +112,7 @@ func Probe(tools string) error {
 	if err := network.SetUpBridge([]netip.Prefix{netip.MustParsePrefix("10.199.0.1/24")}); err != nil {
 		return fmt.Errorf("missing kernel feature: network bridges (module bridge): %w", err)
 	}
-	cable, err := network.Connect("probe", os.Getpid(), netip.MustParseAddr("10.199.0.2"))
+	cable, err := network.Connect("probe", os.Getpid(), netip.MustParseAddr("10.199.0.2"), 0)
 	if err != nil {
 		return fmt.Errorf("missing kernel feature: pairs of virtual interfaces (module veth): %w", err)
 	}

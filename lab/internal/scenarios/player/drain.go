@@ -80,6 +80,13 @@ func (p *Player) endDrain(node string) {
 	}
 }
 
+// drained reports whether a Node is cordoned and has no pod left to evict.
+func (p *Player) drained(ctx context.Context, node string) (bool, error) {
+	pods, err := p.podsOn(ctx, node)
+	f, _, _ := p.now()
+	return len(pods) == 0 && f.NodeNamed(node).Cordoned, err
+}
+
 func (p *Player) podsOn(ctx context.Context, node string) ([]corev1.Pod, error) {
 	var evictable []corev1.Pod
 	err := p.api(ctx, func(ctx context.Context) error {

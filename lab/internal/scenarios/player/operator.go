@@ -30,6 +30,12 @@ func (p *Player) operator(ctx, background context.Context, act string) error {
 	if undone {
 		signal = harm.UndoSignal
 	}
+	if p.scenario.OperatorPod && signal != 0 {
+		// Its pod may be moving to another node.
+		if err := p.awaitOperator(ctx, true); err != nil {
+			return err
+		}
+	}
 	pid, err := p.findOperator(0)
 	if err != nil && signal != 0 {
 		return err

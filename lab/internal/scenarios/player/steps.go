@@ -40,6 +40,12 @@ func (p *Player) do(ctx, background context.Context, step scenario.Step) error {
 	case *scenario.ForceDelete:
 		return p.forceDelete(ctx, action.Machine)
 	case *scenario.Host:
+		if action.IfDrained {
+			if drained, err := p.drained(ctx, action.Host); err != nil || !drained {
+				return err
+			}
+			p.say("%s %s", step.Kind, action.Host)
+		}
 		return p.host(background, step.Kind, action)
 	case *scenario.Node:
 		if step.Kind == "uncordon" {
@@ -87,7 +93,7 @@ func (p *Player) do(ctx, background context.Context, step scenario.Step) error {
 }
 
 // host does an act of package faults, and records while it keeps the member from
-// answering.
+// answering, or a link cut.
 func (p *Player) host(background context.Context, act string, step *scenario.Host) error {
 	host := step.Host
 	harm, undone := faults.Named(act)
@@ -95,11 +101,16 @@ func (p *Player) host(background context.Context, act string, step *scenario.Hos
 	if harm.Effect >= faults.Slow && !undone {
 		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.HostDown, Subject: host})
 	}
-	request := control.Request{Operation: control.Host, Name: host, Action: act, Stop: step.Stop.Or(0), Every: step.Every.Or(0)}
+	if harm.Link && !undone {
+		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.LinkCut, Subject: host, Peer: step.Peer})
+	}
+	request := control.Request{Operation: control.Host, Name: host, Action: act, Peer: step.Peer, Stop: step.Stop.Or(0), Every: step.Every.Or(0)}
 	if _, err := control.Ask(request); err != nil {
 		return fmt.Errorf("%w: %w", errUntaken, err)
 	}
 	switch {
+	case harm.Link && undone:
+		p.writer.Interval(history.Interval{To: p.writer.Now(), What: history.LinkCut, Subject: host, Peer: step.Peer})
 	case harm.Effect < faults.Slow:
 	case undone:
 		p.writer.Interval(history.Interval{To: p.writer.Now(), What: history.HostDown, Subject: host})

@@ -28,6 +28,10 @@ func (h *Host) resolve(s *Step) (problem string) {
 		return "process is missing; to pull the plug of a host, terminate it"
 	}
 	s.Kind, h.Process, h.From = act, "", ""
+	known, _ := faults.ActNamed(act)
+	if err := known.CheckPeer(h.Host, h.Peer); err != nil {
+		return err.Error()
+	}
 	if (h.Stop != 0 || h.Every != 0) && act != "slow" && act != "slow-etcd" {
 		return "stop and every can only be given to slow and slow-etcd"
 	}

@@ -140,6 +140,10 @@ type (
 	// Host is an act of package faults.
 	Host struct {
 		Host string `yaml:"host"`
+		// Peer is the other end, for the acts on a link.
+		Peer string `yaml:"peer"`
+		// IfDrained skips the step unless the host's Node is cordoned and has no pod left to evict.
+		IfDrained bool `yaml:"if-drained"`
 		// Process and From are another spelling of acts: `pause: {process: etcd}` is pause-etcd, and
 		// `partition: {from: peers}` is partition-peers.
 		Process string `yaml:"process"`

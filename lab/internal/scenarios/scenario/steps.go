@@ -164,7 +164,10 @@ func (s Step) String() string {
 	case *ForceDelete:
 		return "force-delete machine " + action.Machine
 	case *Host:
-		return s.Kind + " " + action.Host
+		if action.IfDrained {
+			return "if " + action.Host + " is drained: " + s.Kind
+		}
+		return strings.TrimSpace(s.Kind + " " + action.Host + " " + action.Peer)
 	case *Node:
 		return s.Kind + " " + action.Node
 	case *Drain:

@@ -29,8 +29,10 @@ type Facts struct {
 	MembersProblem string `json:"membersProblem,omitempty" expr:"membersProblem"`
 
 	// Desired is the number of members that install-config and an active
-	// ControlPlaneMachineSet ask for.
-	Desired  int       `json:"desired" expr:"desired"`
+	// ControlPlaneMachineSet ask for, unless the etcd resource overrides it.
+	Desired int `json:"desired" expr:"desired"`
+	// Override is the number that the etcd resource sets; 0 for none.
+	Override int       `json:"override,omitempty" expr:"-"`
 	Members  []Member  `json:"members" expr:"members"`
 	Lists    []List    `json:"lists,omitempty" expr:"-"`
 	Machines []Machine `json:"machines" expr:"machines"`
@@ -84,6 +86,8 @@ type Member struct {
 	Machine string `json:"machine,omitempty" expr:"machine"`
 	// Applied is the index that it has applied.
 	Applied uint64 `json:"applied,omitempty" expr:"applied"`
+	// DatabaseBytes is the size of its database file, if it answered.
+	DatabaseBytes int64 `json:"databaseBytes,omitempty" expr:"databaseBytes"`
 }
 
 // List is the member list as one member knows it. It may be behind, but it was
@@ -134,6 +138,7 @@ type Guard struct {
 	Phase    string `json:"phase" expr:"phase"`
 	Ready    bool   `json:"ready" expr:"ready"`
 	Deleting bool   `json:"deleting" expr:"deleting"`
+	Image    string `json:"image,omitempty" expr:"image"`
 }
 
 // Budget is the guards' PodDisruptionBudget.

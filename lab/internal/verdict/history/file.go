@@ -243,7 +243,7 @@ func (r *Recording) interval(i Interval) {
 		return
 	}
 	for n := range slices.Backward(r.Intervals) {
-		if open := &r.Intervals[n]; open.What == i.What && open.Subject == i.Subject && open.To == 0 && open.From <= i.To {
+		if open := &r.Intervals[n]; open.sameAs(i) && open.To == 0 && open.From <= i.To {
 			open.To = i.To
 		}
 	}

@@ -102,6 +102,14 @@ type Interval struct {
 	// What was done, to which object or host.
 	What    string `json:"what"`
 	Subject string `json:"subject,omitempty"`
+	// Peer is the other end of a link.
+	Peer string `json:"peer,omitempty"`
+}
+
+// sameAs reports whether both say the same of the same host, or of the same two hosts in either order.
+func (i Interval) sameAs(other Interval) bool {
+	return i.What == other.What &&
+		(i.Subject == other.Subject && i.Peer == other.Peer || i.Subject == other.Peer && i.Peer == other.Subject)
 }
 
 // What an Interval may say.
@@ -114,6 +122,8 @@ const (
 	OperatorDown = "operator down"
 	// HostDown: the host Subject was powered off, cut off, paused, or its etcd was.
 	HostDown = "host down"
+	// LinkCut: the host Subject cannot connect to the peer port of Peer, and perhaps Peer not to that of Subject.
+	LinkCut = "link cut"
 )
 
 // Start says what is recorded.

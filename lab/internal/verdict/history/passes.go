@@ -46,9 +46,16 @@ type Pass struct {
 	Hooks      HookDecisions
 	Guard      GuardDecision
 	Rollout    RolloutDecision
+	Defrag     struct{ MoveLeaderTo MemberID }
+	Leader     struct{ To MemberID }
 
 	// Seen is all of Snapshot as it was written, in the order in which it was read.
 	Seen json.RawMessage `json:"-"`
+}
+
+// MovesLeaderTo reports whether the pass decided to transfer leadership to a member, for whatever reason.
+func (p Pass) MovesLeaderTo(id MemberID) bool {
+	return p.Membership.MoveLeaderTo == id || p.Defrag.MoveLeaderTo == id || p.Leader.To == id
 }
 
 // MemberID is a member's id as facts.Member has it, in hexadecimal; empty for
@@ -205,7 +212,8 @@ type Target struct {
 type MembershipDecision struct {
 	Action string
 	Target
-	PeerURL string
+	PeerURL      string
+	MoveLeaderTo MemberID
 	Finding
 	// Refused are the changes that were refused, and why.
 	Refused  []MembershipRefusal

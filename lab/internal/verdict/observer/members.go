@@ -24,6 +24,7 @@ type answer struct {
 	leader  uint64
 	learner bool
 	applied uint64
+	bytes   int64
 	// problem is empty if it is healthy.
 	problem string
 }
@@ -54,7 +55,7 @@ func (o *Observer) askMember(ctx context.Context, address string) answer {
 		return a
 	}
 	a.id, a.leader, a.learner, a.applied = status.Header.MemberId, status.Leader, status.IsLearner, status.RaftAppliedIndex
-	a.cluster = status.Header.ClusterId
+	a.cluster, a.bytes = status.Header.ClusterId, status.DbSize
 	var options []clientv3.OpOption
 	if a.learner {
 		// It answers nothing but reads of its own data, and no member list.
@@ -123,7 +124,7 @@ func memberOf(entry *etcdserverpb.Member, answers []answer) facts.Member {
 		if a.address != m.Address {
 			continue
 		}
-		m.Problem, m.Applied = a.problem, a.applied
+		m.Problem, m.Applied, m.DatabaseBytes = a.problem, a.applied, a.bytes
 		// An address may answer for another member than the list's.
 		m.Healthy = a.problem == "" && a.id == entry.ID
 		m.Leader = m.Healthy && a.leader == entry.ID

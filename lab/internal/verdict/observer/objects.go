@@ -121,7 +121,7 @@ func (o *Observer) askObjects(life context.Context, f *facts.Facts) error {
 	}
 	f.EtcdConditions, f.OperatorConditions = conditionsOf(etcd, "cluster"), conditionsOf(operator, "etcd")
 	f.Revision, f.Revisions = revisionsOf(etcd)
-	f.Desired = desired(config.Items, sets)
+	f.Desired, f.Override = desired(config.Items, sets), override(etcd)
 	return o.joinClusterAPI(life, f)
 }
 
@@ -174,6 +174,9 @@ func nodeOf(node corev1.Node) facts.Node {
 
 func guardOf(pod corev1.Pod) facts.Guard {
 	g := facts.Guard{Name: pod.Name, Node: pod.Spec.NodeName, Phase: string(pod.Status.Phase), Deleting: pod.DeletionTimestamp != nil}
+	for _, container := range pod.Spec.Containers {
+		g.Image = container.Image
+	}
 	for _, condition := range pod.Status.Conditions {
 		if condition.Type == corev1.PodReady {
 			g.Ready = condition.Status == corev1.ConditionTrue
@@ -261,6 +264,17 @@ func desired(configs []corev1.ConfigMap, sets []unstructured.Unstructured) int {
 		}
 	}
 	return wanted
+}
+
+// override returns controlPlane.replicas of the etcd resource's unsupportedConfigOverrides; 0 if there is no sane one.
+func override(items []unstructured.Unstructured) int {
+	for _, item := range items {
+		n, _, _ := unstructured.NestedInt64(item.Object, "spec", "unsupportedConfigOverrides", "controlPlane", "replicas")
+		if item.GetName() == "cluster" && n >= 1 && n <= 9 {
+			return int(n)
+		}
+	}
+	return 0
 }
 
 // stayingNodes counts the control-plane Nodes whose Machine is not deleting.

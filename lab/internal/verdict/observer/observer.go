@@ -1,6 +1,7 @@
 package observer
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -160,6 +161,7 @@ func (o *Observer) readObjectsOnce(ctx context.Context) {
 			// A single node grows to three without a change of the install-config (R1.4).
 			fresh.Desired = 3
 		}
+		fresh.Desired = cmp.Or(fresh.Override, fresh.Desired)
 		o.objects = fresh
 	}
 }

@@ -25,11 +25,21 @@ const (
 // symptoms are the alerts that a fault may raise.
 var symptoms = map[string][]string{
 	history.OperatorDown: {"etcdOperatorAbsent"},
-	history.HostDown: {
-		"etcdMembersDown", "etcdNoLeader", "etcdInsufficientMembers", "etcdHighNumberOfLeaderChanges", "etcdHighNumberOfFailedProposals",
-		"etcdHighNumberOfFailedGRPCRequests", "etcdGRPCReadRequestsSlow", "etcdGRPCWriteRequestsSlow", "etcdMemberCommunicationSlow",
-	},
+	history.HostDown:     memberSymptoms,
+	// A member that does not reach the leader is as good as down.
+	history.LinkCut: memberSymptoms,
 }
+
+var memberSymptoms = []string{
+	"etcdMembersDown", "etcdNoLeader", "etcdInsufficientMembers", "etcdHighNumberOfLeaderChanges", "etcdHighNumberOfFailedProposals",
+	"etcdHighNumberOfFailedGRPCRequests", "etcdGRPCReadRequestsSlow", "etcdGRPCWriteRequestsSlow", "etcdMemberCommunicationSlow", linkAlert,
+}
+
+const (
+	linkAlert = "etcdPeerLinkBroken"
+	// linkNoticeTime is the minute in which a broken link must be reported, and a scrape and an evaluation.
+	linkNoticeTime = time.Minute + 2*history.ScrapeInterval
+)
 
 // promised has the alerts that say that something is away, and when they fire at the latest,
 // as docs/alerts.md has it.
@@ -145,7 +155,8 @@ func (j *judge) explains(i history.Interval, a alert) bool {
 	if !slices.Contains(symptoms[i.What], a.name) || a.to < i.From || to+noticeTime < a.from {
 		return false
 	}
-	return a.node == "" || a.node == i.Subject || slices.ContainsFunc(j.samplesWithin(max(i.From, a.from-noticeTime), min(to, a.from)), noVoterServes)
+	// The alert for a link may carry the node at either end.
+	return a.node == "" || a.node == i.Subject || a.node == i.Peer || a.name == linkAlert && i.What == history.HostDown || slices.ContainsFunc(j.samplesWithin(max(i.From, a.from-noticeTime), min(to, a.from)), noVoterServes)
 }
 
 func noVoterServes(f facts.Facts) bool {
@@ -172,7 +183,7 @@ func (j *judge) unnoticedOutages(alerts []alert) (missed []fault) {
 
 // excuse says why a fault needs no alert; nothing if it needs one.
 func (j *judge) excuse(i history.Interval) string {
-	due := i.From + noticeTime
+	due := i.From + alertDue(i)
 	samples := j.samplesWithin(i.From+history.ScrapeInterval, due)
 	switch {
 	case i.To == 0 && j.closing() < due:
@@ -181,6 +192,8 @@ func (j *judge) excuse(i history.Interval) string {
 		return "it was over soon"
 	case i.What == history.OperatorDown:
 		return ""
+	case i.What == history.LinkCut:
+		return j.excuseLink(i, due)
 	case len(samples) == 0 || slices.ContainsFunc(samples, func(f facts.Facts) bool { return !f.Member(i.Subject).Voter || f.Member(i.Subject).Healthy }):
 		return "no voter was away all the time"
 	case j.wasOne("openshift_etcd:planned_work:last15m", "", i.From, due):
@@ -193,6 +206,40 @@ func (j *judge) excuse(i history.Interval) string {
 	return ""
 }
 
+// alertDue is how long after a fault began its alert must be pending.
+func alertDue(i history.Interval) time.Duration {
+	if i.What == history.LinkCut {
+		return linkNoticeTime
+	}
+	return noticeTime
+}
+
+// excuseLink says why a link that stays cut needs no alert by then: only the operator reports it, and only between
+// two members that run.
+func (j *judge) excuseLink(i history.Interval, due time.Duration) string {
+	samples := j.samplesWithin(i.From, due)
+	for _, end := range []string{i.Subject, i.Peer} {
+		interrupted := func(f facts.Facts) bool {
+			return f.Member(end).ID == "" || f.Process(end).PID == 0 || f.Process(end) != samples[0].Process(end)
+		}
+		if slices.ContainsFunc(samples, interrupted) || j.during(history.HostDown, end, due, linkNoticeTime) {
+			return "the two members did not both run all the time"
+		}
+	}
+	if j.during(history.OperatorDown, "", due, linkNoticeTime+restartGrace) || !j.wasOne("up", "", 0, due-noticeTime) {
+		return "the operator was down, or Prometheus had not found it yet"
+	}
+	return ""
+}
+
+// announces reports whether an alert is the one that is promised for a fault.
+func announces(a alert, i history.Interval) bool {
+	if i.What == history.LinkCut {
+		return a.name == linkAlert
+	}
+	return promised[a.name] > 0 && a.node == i.Subject
+}
+
 func (j *judge) alertsOfFaults(alerts []alert) (table []Raised) {
 	missed := j.unnoticedOutages(alerts)
 	due := 0
@@ -200,12 +247,16 @@ func (j *judge) alertsOfFaults(alerts []alert) (table []Raised) {
 		if symptoms[i.What] == nil {
 			continue
 		}
-		what := fmt.Sprintf("%s down for %s from %s on", cmp.Or(i.Subject, "operator"), seconds(cmp.Or(i.To, j.closing())-i.From), seconds(i.From))
+		subject := cmp.Or(i.Subject, "operator")
+		if i.What == history.LinkCut {
+			subject = "link from " + i.Subject + " to " + i.Peer
+		}
+		what := fmt.Sprintf("%s down for %s from %s on", subject, seconds(cmp.Or(i.To, j.closing())-i.From), seconds(i.From))
 		rows, alerted := len(table), false
 		for _, a := range alerts {
-			if j.explains(i, a) && (a.from >= i.From || promised[a.name] > 0) {
+			if j.explains(i, a) && (a.from >= i.From || promised[a.name] > 0 || announces(a, i)) {
 				table = append(table, Raised{what, a.String(), "after " + seconds(max(a.from-i.From, 0))})
-				alerted = alerted || promised[a.name] > 0 && a.node == i.Subject && a.from <= i.From+noticeTime
+				alerted = alerted || announces(a, i) && a.from <= i.From+alertDue(i)
 			}
 		}
 		excuse := j.excuse(i)
@@ -215,7 +266,7 @@ func (j *judge) alertsOfFaults(alerts []alert) (table []Raised) {
 		if excuse == "" {
 			due++
 			if !alerted {
-				missed = append(missed, faultAt(times(i.From), "%s: no alert says so within %s", what, noticeTime))
+				missed = append(missed, faultAt(times(i.From), "%s: no alert says so within %s", what, alertDue(i)))
 			}
 		}
 	}
@@ -242,6 +293,8 @@ func (j *judge) alertsWithoutFault(alerts []alert) (table []Raised) {
 			continue
 		case slices.Contains(j.Start.Alerts, a.name):
 			row.Fault = "steps of the scenario"
+		case j.linksByHand(a.from) && slices.Contains(symptoms[history.LinkCut], a.name):
+			row.Fault = "a command that names the peer port"
 		case j.restored && slices.Contains(symptoms[history.HostDown], a.name):
 			row.Fault = "a restore"
 		case a.name == "etcdMemberCommunicationSlow":

@@ -177,7 +177,7 @@ func lostWrites(operations []history.Operation, finals []history.Final, all bool
 // replicas: all members hold the same data.
 func (j *judge) replicas() {
 	const text = "all members hold the same data"
-	if j.Start.ControlPlanes == 1 && len(j.Hashes) == 1 {
+	if len(j.Hashes) == 1 && (j.Start.ControlPlanes == 1 || len(j.Facts) > 0 && j.Facts[len(j.Facts)-1].Desired == 1) {
 		return
 	}
 	var faults []fault

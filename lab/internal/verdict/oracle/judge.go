@@ -46,6 +46,7 @@ func Judge(recording history.Recording) Verdict {
 	j.hooks()
 	j.guards()
 	j.restarts()
+	j.outcomes()
 	j.revisions()
 	j.waits()
 	j.origin()

@@ -115,7 +115,7 @@ var (
 
 // disturbed reports whether a fault lasts, or the scenario has lately taken a step of another kind than those given.
 func (j *judge) disturbed(at time.Duration, ordinary ...string) bool {
-	return j.mayBeDoing(at) || slices.ContainsFunc(j.Intervals, func(i history.Interval) bool {
+	return j.mayBeDoing(at) || j.linksByHand(at) || slices.ContainsFunc(j.Intervals, func(i history.Interval) bool {
 		return i.From <= at && (i.To == 0 || at <= i.To+aftermath) && !j.isReboot(i)
 	}) || slices.ContainsFunc(j.Steps, func(s history.Step) bool {
 		kind, _, _ := strings.Cut(s.Name, " ")

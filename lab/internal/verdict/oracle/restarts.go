@@ -24,6 +24,8 @@ type restart struct {
 	since time.Duration
 	// ran is when the process before was last seen.
 	ran time.Duration
+	// movedTo is the address that its Node had then, if the member had another.
+	movedTo string
 }
 
 func (r restart) String() string { return r.voter.Name + " at " + seconds(r.sample.At) }
@@ -31,7 +33,7 @@ func (r restart) String() string { return r.voter.Name + " at " + seconds(r.samp
 // findRestarts counts the processes of etcd as well.
 func (j *judge) findRestarts() (restarts []restart, processes int) {
 	running, seen := map[string]facts.Process{}, map[facts.Process]bool{}
-	ran := map[string]time.Duration{}
+	ran, moved := map[string]time.Duration{}, map[string]string{}
 	var since time.Duration
 	for _, f := range j.fresh(false) {
 		for _, m := range f.Members {
@@ -41,9 +43,9 @@ func (j *judge) findRestarts() (restarts []restart, processes int) {
 			}
 			seen[now], running[m.Name] = true, now
 			if before.PID != 0 && before != now && m.Voter {
-				restarts = append(restarts, restart{m, f, since, ran[m.Name]})
+				restarts = append(restarts, restart{m, f, since, ran[m.Name], moved[m.Name]})
 			}
-			ran[m.Name] = f.At
+			ran[m.Name], moved[m.Name] = f.At, movedTo(f, m)
 		}
 		since = f.At
 	}
@@ -51,24 +53,31 @@ func (j *judge) findRestarts() (restarts []restart, processes int) {
 }
 
 // restarts: no voter that stays is restarted by anybody but the scenario, or more than
-// once for a revision.
+// once for a revision or a new address.
 func (j *judge) restarts() {
 	const (
 		text   = "no voter is restarted but by the scenario"
 		leaves = "a restart for a new revision leaves a quorum"
+		moves  = "a restart for a new address leaves a quorum on nodes that are not cordoned"
 	)
 	all, processes := j.findRestarts()
 	if processes == 0 {
 		j.unproven(text, "I11 R8.6", "no process of etcd was seen")
 		return
 	}
-	var unasked, alone []fault
+	var unasked, alone, exposed []fault
+	moved := map[string]bool{}
 	excused, rolled, done := 0, 0, map[string]int{}
 	for _, r := range all {
 		voters, healthy := r.sample.Voters()
 		switch others := j.othersAlive(r); {
 		case j.touched(r.voter.Name, r.sample.At), j.touched(r.voter.Name, r.ran+longestGap):
 			excused++
+		case r.movedTo != "" && !moved[r.voter.Name+" "+r.movedTo]:
+			moved[r.voter.Name+" "+r.movedTo] = true
+			if others -= j.cordonedBeside(r); voters > 2 && others < facts.Quorum(voters) {
+				exposed = append(exposed, faultAt(times(r.sample.At), "%s, with %d others of %d voters", r, others, voters))
+			}
 		case done[r.voter.Name] >= r.sample.Revision-j.firstRevision():
 			unasked = append(unasked, faultAt(times(r.sample.At), "%s, with %d healthy of %d voters", r, healthy, voters))
 		default:
@@ -83,6 +92,22 @@ func (j *judge) restarts() {
 	if rolled > 0 {
 		j.claim(leaves, "I11 R8.2", alone, fmt.Sprintf("%d restarts", rolled))
 	}
+	if len(moved) > 0 {
+		j.claim(moves, "I11 R5.5", exposed, fmt.Sprintf("%d restarts", len(moved)))
+	}
+}
+
+// cordonedBeside counts the other healthy voters whose nodes had been cordoned long enough before a restart for the
+// operator to know.
+func (j *judge) cordonedBeside(r restart) int {
+	count := 0
+	for _, other := range r.sample.Members {
+		was := func(at time.Duration) bool { return j.sampleAt(at).NodeNamed(other.Name).Cordoned }
+		if other.Voter && other.Healthy && other.ID != r.voter.ID && was(r.ran-faultNotice) && was(r.ran-faultNotice/2) && was(r.ran) {
+			count++
+		}
+	}
+	return count
 }
 
 // firstRevision is the one that the recording began with; 0 if it shows none.

@@ -364,8 +364,8 @@ func (s *strip) done(h Host, top px) []shape {
 		edge := shape{Kind: "rect", Class: "down-edge", X: min(x, plotWidth-2), Y: top, W: 2, H: s.y - top, Title: title}
 		// A host that is gone is not kept from anything.
 		f.To = min(f.To, max(gone, f.From))
-		// Only a host that is down has an end that somebody noted.
-		switch lasts := f.What == history.HostDown; {
+		// Only a host that is down and a link that is cut have an end that somebody noted.
+		switch lasts := f.What == history.HostDown || f.What == history.LinkCut; {
 		case lasts && s.meets(f.From, f.To):
 			behind = append(behind, shape{Kind: "rect", Class: "down", X: x, Y: top, W: max(s.x(f.To)-x, narrow), H: s.y - top, Title: title}, edge)
 			say(x, f, f.What)

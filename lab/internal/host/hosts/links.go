@@ -1,0 +1,64 @@
+package hosts
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/network"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/process"
+)
+
+// CutLink drops the connections that one host makes to the peer port of another. The cut is bound to the two names,
+// so it outlasts reboots and new addresses, and the hosts need not exist yet.
+func (m *Manager) CutLink(from, to string) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.filter(append(slices.Clone(m.cut), network.Link{From: m.group(from), To: m.group(to)}))
+}
+
+// HealLink undoes CutLink in both directions.
+func (m *Manager) HealLink(one, other string) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	a, b := m.group(one), m.group(other)
+	return m.filter(slices.DeleteFunc(slices.Clone(m.cut), func(link network.Link) bool {
+		return link == network.Link{From: a, To: b} || link == network.Link{From: b, To: a}
+	}))
+}
+
+// group returns the number that marks the cables of the host with that name. The caller holds m.mu.
+func (m *Manager) group(name string) uint32 {
+	if m.groups[name] == 0 {
+		m.groups[name] = uint32(len(m.groups) + 1)
+	}
+	return m.groups[name]
+}
+
+// filter has the bridge cut exactly these links. The caller holds m.mu.
+func (m *Manager) filter(cut []network.Link) error {
+	rules := filepath.Join(m.settings.Folder, "..", "links.nft")
+	if err := os.WriteFile(rules, []byte(network.LinkFilter(cut, hostinit.PeerPort)), 0o644); err != nil {
+		return fmt.Errorf("write the bridge's filter: %w", err)
+	}
+	log, err := os.Create(rules + ".log")
+	if err != nil {
+		return fmt.Errorf("create the log of nft: %w", err)
+	}
+	defer log.Close()
+	runtime := hostinit.RuntimeOf(m.settings.Programs)
+	command := exec.Command(runtime.Find("nft"), "-f", rules)
+	command.Env, command.Stderr = runtime.Environment(), log
+	started, err := m.settings.Reaper.Start(command)
+	if err != nil {
+		return err
+	}
+	if started.ExitCode() != 0 {
+		return fmt.Errorf("load the bridge's filter, which needs nftables' bridge family: %s", process.Tail(log.Name(), 5))
+	}
+	m.cut = cut
+	return nil
+}

@@ -1,0 +1,177 @@
+package oracle
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
+)
+
+const (
+	// stopTime is how far the moment when a voter stops answering may be from the sign that the operator takes it away.
+	stopTime = 30 * time.Second
+	// transferTime is how long after the pass that decided it a transfer of leadership may be seen.
+	transferTime = 20 * time.Second
+	// defragmentEvent is the reason of the event that precedes a defragmentation.
+	defragmentEvent = "DefragControllerDefragmentAttempt"
+)
+
+// action is something that the operator did or allowed, and that can cost a vote.
+type action struct {
+	what string
+	at   time.Duration
+	// stops is the voter that is meant to be away for a while, and frees the node that may now be switched off.
+	stops, frees string
+	// knows is how old a fault must be for the operator to have known of it.
+	knows time.Duration
+}
+
+func (a action) String() string { return a.what + " at " + seconds(a.at) }
+
+// findActions returns them in order, and the times of the elections that the operator did not ask for.
+func (j *judge) findActions() (actions []action, elections []time.Duration) {
+	transfers, elections := j.leaderChanges()
+	actions = slices.Concat(j.stops(), j.defragmentations(), j.voteChanges(), j.grants(), transfers)
+	slices.SortStableFunc(actions, func(a, b action) int { return cmp.Compare(a.at, b.at) })
+	// A leader that is stopped or removed hands over by itself.
+	return actions, slices.DeleteFunc(elections, func(at time.Duration) bool {
+		return slices.ContainsFunc(actions, func(a action) bool { return a.at <= at && at <= a.at+transferTime })
+	})
+}
+
+// stops finds the voters whose etcd exited while their node had a revision to install, or a new address.
+func (j *judge) stops() []action {
+	var found []action
+	var before, listed facts.Facts
+	answered := map[string]time.Duration{}
+	for _, f := range j.Facts {
+		for _, m := range listed.Members {
+			if was := before.Process(m.Name); !m.Voter || was.PID == 0 || was == f.Process(m.Name) {
+				continue
+			}
+			// It stops answering before its process exits.
+			a := action{at: max(answered[m.Name], before.At-stopTime), stops: m.Name, knows: faultNotice}
+			switch {
+			case movedTo(before, m) != "":
+				a.what = "the restart of " + m.Name + " for its new address"
+			case slices.ContainsFunc(before.Revisions, func(r facts.Revision) bool { return r.Node == m.Name && r.Target != 0 }):
+				a.what = "the restart of " + m.Name + " for a revision"
+			default:
+				continue
+			}
+			found = append(found, a)
+		}
+		if before = f; f.MembersProblem == "" {
+			listed = f
+		}
+		for _, m := range f.Members {
+			if m.Healthy {
+				answered[m.Name] = f.At
+			}
+		}
+	}
+	return found
+}
+
+// movedTo returns the address of a member's Node if the Node no longer has the member's.
+func movedTo(f facts.Facts, m facts.Member) string {
+	if addresses := f.NodeNamed(m.Name).Addresses; len(addresses) > 0 && !slices.Contains(addresses, m.Address) {
+		return addresses[0]
+	}
+	return ""
+}
+
+func (j *judge) defragmentations() []action {
+	var found []action
+	for _, e := range j.Events {
+		if e.Reason != defragmentEvent {
+			continue
+		}
+		for _, m := range j.sampleAt(e.At).Members {
+			if named(e.Message, m.Name) {
+				found = append(found, action{what: "the defragmentation of " + m.Name, at: e.At, stops: m.Name, knows: faultNotice})
+			}
+		}
+	}
+	return found
+}
+
+// sampleAt returns the last sample up to that time in which members answered.
+func (j *judge) sampleAt(at time.Duration) facts.Facts {
+	samples := j.fresh(false)
+	next, _ := slices.BinarySearchFunc(samples, at+1, func(f facts.Facts, at time.Duration) int { return cmp.Compare(f.At, at) })
+	if next == 0 {
+		return facts.Facts{}
+	}
+	return samples[next-1]
+}
+
+// voteChanges are the promotions, and the removals of voters.
+func (j *judge) voteChanges() []action {
+	var found []action
+	added := map[string]time.Duration{}
+	for _, c := range j.findChanges() {
+		switch {
+		case c.action == history.AddLearner:
+			added[c.member.ID] = c.hi
+		case c.byHand:
+		case c.action == history.PromoteLearner:
+			// No fault that is older than the learner is news to its promotion.
+			knows := min(faultNotice, max(c.lo-added[c.member.ID], 0))
+			found = append(found, action{what: "the promotion of " + label(c.member), at: c.lo, knows: knows})
+		case c.member.Voter:
+			found = append(found, action{what: "the removal of " + label(c.member), at: c.lo, knows: faultNotice})
+		}
+	}
+	return found
+}
+
+// grants are the evictions of guards that were allowed, and the guards that the operator deleted.
+func (j *judge) grants() []action {
+	var found []action
+	for _, e := range j.guardEvictions() {
+		node := strings.TrimPrefix(e.pod, guardPrefix)
+		found = append(found, action{what: "the eviction of " + e.pod, at: e.at, frees: node, knows: faultNotice})
+	}
+	for _, r := range j.Requests {
+		node, guard := strings.CutPrefix(r.Name, guardPrefix)
+		if !guard || !r.Operator() || !r.Granted() || r.Verb != "delete" || r.Resource != "pods" {
+			continue
+		}
+		a := action{what: "the deletion of " + r.Name, at: r.At, knows: faultNotice}
+		if j.sampleAt(r.At + stepGrace).NodeNamed(node).Cordoned {
+			a.frees = node
+		}
+		found = append(found, a)
+	}
+	return found
+}
+
+// leaderChanges tells the transfers that a pass decided from other elections.
+func (j *judge) leaderChanges() (transfers []action, elections []time.Duration) {
+	var leader facts.Member
+	var led time.Duration
+	for _, f := range j.fresh(false) {
+		i := slices.IndexFunc(f.Members, func(m facts.Member) bool { return m.Leader })
+		if i < 0 {
+			continue
+		}
+		next := f.Members[i]
+		switch {
+		case leader.ID == "" || leader.ID == next.ID:
+		case slices.ContainsFunc(j.Passes, func(p history.Pass) bool {
+			return f.At-transferTime <= p.At && p.At <= f.MembersAt && p.MovesLeaderTo(history.MemberID(next.ID))
+		}):
+			what := fmt.Sprintf("the transfer of leadership from %s to %s", leader.Name, next.Name)
+			transfers = append(transfers, action{what: what, at: led, knows: faultNotice})
+		default:
+			elections = append(elections, f.At)
+		}
+		leader, led = next, f.At
+	}
+	return transfers, elections
+}
