@@ -22,6 +22,7 @@ type campaignOptions struct {
 	walks     int
 	first     int
 	disasters bool
+	shorten   bool
 }
 
 func newCampaign() *cobra.Command {
@@ -51,6 +52,7 @@ The exit status is 0 only if no claim was broken.`,
 	flags.IntVar(&options.walks, "walks", 0, "how many walks at most (default: as many as fit into the time)")
 	flags.IntVar(&options.first, "first", 1, "number of the first walk: to play one again, give it and --walks 1")
 	flags.BoolVar(&options.disasters, "disasters", false, "play history, a backup, more history, and then a restore or a loss of quorum")
+	flags.BoolVar(&options.shorten, "shorten", true, "play beginnings of a walk that fails, up to ten times, to find the shortest")
 	flags.Int64Var(&options.run.seed, "seed", 0, "number that decides all walks (default: a new one, which is printed)")
 	flags.StringVar(&options.run.operator, "operator-binary", "", "program to run as the operator (default: bin/cluster-etcd-operator of this checkout)")
 	flags.StringVar(&options.run.out, "out", "", "empty or new folder for walks and recordings (default: a new one below the temporary folder)")
@@ -80,7 +82,7 @@ func runCampaign(ctx context.Context, options campaignOptions) error {
 	fmt.Printf("seed %d; walks, recordings and verdicts are kept in %s\n", options.run.seed, options.run.out)
 	figures, err := campaign.Run(ctx, campaign.Settings{
 		Seed: options.run.seed, For: time.Duration(options.hours * float64(time.Hour)), Walks: options.walks, First: options.first,
-		Disasters: options.disasters, Folder: options.run.out, Now: time.Now, Out: os.Stdout,
+		Disasters: options.disasters, Unshortened: !options.shorten, Folder: options.run.out, Now: time.Now, Out: os.Stdout,
 		Play: func(ctx context.Context, file string, seed int64, folder string) (oracle.Verdict, error) {
 			parsed, name, err := read(file, seed)
 			if err != nil {

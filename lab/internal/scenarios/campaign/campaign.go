@@ -43,6 +43,8 @@ type Settings struct {
 	Walks, First int
 	// Disasters: the walks are those of NewDisaster.
 	Disasters bool
+	// Unshortened: a walk that fails is not played again.
+	Unshortened bool
 	// Folder takes a folder for each walk; it exists.
 	Folder string
 	Play   Play
@@ -131,7 +133,7 @@ func seedOf(seed int64, n int) int64 {
 func walkName(n int) string { return fmt.Sprintf("walk-%03d", n) }
 
 func (c *campaign) walk(ctx context.Context, n int) error {
-	w := c.newWalk(walkName(n), seedOf(c.Seed, n), All)
+	w := c.newWalk(n, seedOf(c.Seed, n), All)
 	folder := filepath.Join(c.Folder, w.Name)
 	verdict, err := c.play(ctx, w, folder)
 	if err != nil || ctx.Err() != nil {
@@ -232,7 +234,10 @@ func kindOf(step scenario.Step) string {
 			return ""
 		}
 	case *scenario.Run:
-		if slices.Contains(action.Command, "delete") {
+		switch {
+		case slices.Contains(action.Command, "delete") && slices.Contains(action.Command, "secret"):
+			return "delete secret"
+		case slices.Contains(action.Command, "delete"):
 			return "delete guard"
 		}
 	case *scenario.Delete:
@@ -256,7 +261,7 @@ func (c *campaign) shorten(ctx context.Context, w Walk, folder string, broken []
 	v := Violation{Walk: w.Name, Seed: w.Seed, Broken: broken, Moves: w.Moves, Folder: folder}
 	fmt.Fprintf(c.Out, "\n%s (seed %d) breaks:\n   %s\n", w.Name, w.Seed, strings.Join(broken, "\n   "))
 	low, high := 0, w.Moves
-	for low < high && ctx.Err() == nil && v.Replays < mostReplays {
+	for !c.Unshortened && low < high && ctx.Err() == nil && v.Replays < mostReplays {
 		middle := (low + high) / 2
 		again, fails, err := c.failsAgain(ctx, w, middle, broken, &v.Replays)
 		if err != nil {
@@ -277,7 +282,7 @@ func (c *campaign) shorten(ctx context.Context, w Walk, folder string, broken []
 // failsAgain plays the first moves of a walk until one of the claims is broken, and
 // returns the folder of that play.
 func (c *campaign) failsAgain(ctx context.Context, w Walk, moves int, broken []string, replays *int) (folder string, fails bool, err error) {
-	beginning := c.newWalk(w.Name, w.Seed, moves)
+	beginning := c.newWalk(w.Number, w.Seed, moves)
 	for try := 1; try <= triesPerPrefix && *replays < mostReplays && ctx.Err() == nil; try++ {
 		*replays++
 		folder = filepath.Join(c.Folder, fmt.Sprintf("%s-first-%d-try-%d", w.Name, moves, try))
@@ -336,9 +341,9 @@ func (f Figures) String() string {
 	return text.String()
 }
 
-func (s Settings) newWalk(name string, seed int64, moves int) Walk {
+func (s Settings) newWalk(number int, seed int64, moves int) Walk {
 	if s.Disasters {
-		return NewDisaster(name, seed, moves)
+		return NewDisaster(number, seed, moves)
 	}
-	return NewWalk(name, seed, moves)
+	return NewWalk(number, seed, moves)
 }

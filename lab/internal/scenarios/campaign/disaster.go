@@ -11,17 +11,15 @@ import (
 // disasterWalker adds backups and recoveries to a walk.
 type disasterWalker struct {
 	*walker
-	// left is how many moves of history may still be written; rotates: one of them rotated the CA.
-	left    int
-	rotates bool
+	// left is how many moves of history may still be written.
+	left int
 }
 
 // NewDisaster makes a walk of random history, a backup, more history, and then a restore or a loss of quorum. After the
 // recovery's command nobody helps. With fewer moves than the seed chooses, the end of the history is left out.
-func NewDisaster(name string, seed int64, moves int) Walk {
+func NewDisaster(number int, seed int64, moves int) Walk {
 	random := scenario.Random(seed, "disaster")
-	w := &disasterWalker{walker: newWalker(random)}
-	w.size, w.stay = 3, w.stay[:3]
+	w, name := &disasterWalker{walker: newWalker(random, 3)}, walkName(number)
 	// All is drawn before the history, so that a shorter walk ends in the same way.
 	recovery, place := pick(random, recoveries), random.IntN(w.size)
 	before, after := random.IntN(2), 1+random.IntN(2)
@@ -62,7 +60,7 @@ func NewDisaster(name string, seed int64, moves int) Walk {
 	fmt.Fprintf(&text, "name: %s\nabout: A random history of %d moves, from seed %d; then %s.\n", name, w.moved, seed, recovery.about)
 	fmt.Fprintf(&text, "control-planes: 3\napi-server-operator: %t\nload: {clients: 3, writes: 6}\nmin-voters: 1\ndeadline: 40m\n", w.rotates)
 	fmt.Fprintf(&text, "steps:\n- %s\n", strings.Join(w.steps, "\n- "))
-	return Walk{Name: name, Seed: seed, Moves: w.moved, Text: text.String()}
+	return Walk{Name: name, Number: number, Seed: seed, Moves: w.moved, Text: text.String()}
 }
 
 // recovery is a disaster, and what an administrator does on host then.
@@ -104,44 +102,17 @@ func (w *disasterWalker) without(lost []*host, host *host, command string) {
 
 // history takes some moves, and waits after each one until all is whole.
 func (w *disasterWalker) history(moves int) {
-	kinds := []func(){w.set, w.rotate, w.wipe, w.replace}
+	kinds := []func(){w.redeploy, w.rotate, w.wipe, w.replace}
 	for ; moves > 0 && w.left > 0; moves, w.left = moves-1, w.left-1 {
 		w.moved++
 		pick(w.random, kinds)()
-		w.closeAll(func(*open) bool { return true })
+		w.closeAll(everything)
 		// The newest sample may be from before the move, when all was whole too.
 		for _, name := range w.gone {
 			w.step("wait: {until: 'not machine(%q).exists', within: 6m}", name)
 		}
 		w.settle()
 	}
-}
-
-// set makes a revision. A rotation makes one too, so the number does not tell which setting the members have.
-func (w *disasterWalker) set() {
-	w.step("edit: {object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}, merge: {spec: {forceRedeploymentReason: move-%d}}}", w.moved)
-	w.rolledOut()
-}
-
-func (w *disasterWalker) rotate() {
-	w.rotates = true
-	w.step("delete: {object: {apiVersion: v1, kind: Secret, namespace: openshift-etcd, name: etcd-signer}}")
-	w.rolledOut()
-	w.step(`run: {command: [sh, -c, 'signer() { kubectl get secret -n openshift-etcd $$1 -o jsonpath="{.data.tls\.crt}"; }; ` +
-		`test -n "$$(signer etcd-signer)" && test "$$(signer etcd-signer)" = "$$(signer etcd-signer-in-use)"'], within: 6m}`)
-}
-
-func (w *disasterWalker) rolledOut() {
-	w.revision++
-	w.step("wait: {until: 'all(revisions, .current == %d and .target == 0)', within: 6m}", w.revision)
-}
-
-// wipe destroys the data of one member.
-func (w *disasterWalker) wipe() {
-	h := pick(w.random, w.stay)
-	w.step("run: {command: [sh, -c, 'rm -r hosts/%s/root/var/lib/etcd/member']}", h.name)
-	w.step("kill-etcd: {host: %s}", h.name)
-	w.step("wait: {until: 'healthyVoters == 2', within: 1m}")
 }
 
 func (w *disasterWalker) kubectl(arguments string) {

@@ -12,7 +12,7 @@ func TestDisastersCoverEachRecoveryAndEachKindOfHistory(t *testing.T) {
 		missing[r.about] = true
 	}
 	for seed := range int64(seeds / 8) {
-		w := NewDisaster("walk", seed, All)
+		w := NewDisaster(1, seed, All)
 		parsed(t, w)
 		for text := range missing {
 			if strings.Contains(w.Text, text) {
@@ -24,7 +24,7 @@ func TestDisastersCoverEachRecoveryAndEachKindOfHistory(t *testing.T) {
 			delete(missing, replacedSince)
 		}
 		_, ending, _ := strings.Cut(parsed(t, w).About, ";")
-		if short := NewDisaster("walk", seed, 0); short.Moves != 0 || !strings.HasSuffix(parsed(t, short).About, ending) {
+		if short := NewDisaster(1, seed, 0); short.Moves != 0 || !strings.HasSuffix(parsed(t, short).About, ending) {
 			t.Errorf("without history, seed %d ends in another recovery", seed)
 		}
 	}

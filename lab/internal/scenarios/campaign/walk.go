@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/openshift/cluster-etcd-operator/lab/internal/host/faults"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 )
 
@@ -14,6 +13,9 @@ import (
 const (
 	fewestMoves = 6
 	mostMoves   = 14
+	// walkSeconds is what the moves of a walk may take together. Until it has fewestMoves, short ones are added anyway.
+	walkSeconds = 150
+	shortMove   = 10
 	// mostLeaving is how many Machines may be on their way out at once.
 	mostLeaving = 2
 	// mostOpen is how many things a walk may have to undo at once.
@@ -22,14 +24,15 @@ const (
 	longestOpen = 3
 	// oneInLarge is how rarely a walk begins with five control planes: they cost
 	// more than they show.
-	oneInLarge = 6
+	oneInLarge = 12
 )
 
 // Walk is a generated scenario.
 type Walk struct {
 	Name string
-	// Seed decides the walk, and what the player chooses in it.
-	Seed int64
+	// Number says which moves it must take. Seed decides the rest, and what the player chooses in it.
+	Number int
+	Seed   int64
 	// Moves is how many it takes, before it undoes what it did.
 	Moves int
 	// Text is the scenario file.
@@ -41,39 +44,69 @@ const All = -1
 
 // NewWalk makes a walk. With fewer moves than the seed chooses it is the beginning
 // of that walk: the same first moves, and an end that undoes those.
-func NewWalk(name string, seed int64, moves int) Walk {
-	random := scenario.Random(seed, "walk")
-	w := newWalker(random)
-	length := fewestMoves + random.IntN(mostMoves-fewestMoves+1)
-	if moves >= 0 {
-		length = min(length, moves)
+func NewWalk(number int, seed int64, moves int) Walk {
+	random, due := scenario.Random(seed, "walk"), dueIn(number)
+	size := 3
+	if random.IntN(oneInLarge) == 0 && !hasMove(due, "grow") || hasMove(due, shrinkMove) {
+		size = 5
+	}
+	w := newWalker(random, size)
+	w.due, w.left = due, walkSeconds
+	for _, m := range due {
+		w.left -= m.seconds
 	}
 	w.settle()
-	for range length {
-		w.move()
+	for w.moved != moves {
+		m, found := w.choose()
+		if !found {
+			break
+		}
+		w.move(m)
 	}
 	w.finish()
-	return Walk{Name: name, Seed: seed, Moves: length, Text: w.text(name, seed)}
+	return Walk{Name: walkName(number), Number: number, Seed: seed, Moves: w.moved, Text: w.text(walkName(number), seed)}
+}
+
+func hasMove(list []move, name string) bool {
+	return slices.ContainsFunc(list, func(m move) bool { return m.name == name })
 }
 
 // host is a control-plane host and its Machine.
 type host struct {
+	// name is empty if a command chose it. The walk does nothing to such a host.
 	name string
 	// like is the first Machine whose zone it has.
 	like string
 	// fresh: it may not have its Node yet. held: it is kept powered off. stripped:
 	// its Machine may be without the hook. votes: its member did when all was whole.
-	fresh, held, stripped, votes bool
+	// unguarded: it may have no guard, so that its drain proves nothing.
+	fresh, held, stripped, votes, unguarded bool
 }
 
-// open is something that the walk has to undo.
+// kind says what an open thing is.
+type kind uint8
+
+const (
+	// plain costs no vote.
+	plain kind = iota
+	// harm keeps a host or its member from working. The operator may run there.
+	harm
+	// cut is a link. It may cost one of its ends the vote.
+	cut
+	// work is the operator's: it takes a voter away when it can spare one.
+	work
+	// maintenance switches a node off if the operator allows its drain.
+	maintenance
+)
+
+// open is something that the walk has to undo, or to wait for.
 type open struct {
-	// since is the move that began it.
+	// name is the move that began it, and since its number.
+	name  string
 	since int
-	// about is the host that it is done to, empty for the operator.
+	// about is the host that it is done to, if there is one.
 	about *host
-	// takes: the member there, or any one member, does not count as alive.
-	takes bool
+	kind  kind
 	undo  func()
 }
 
@@ -82,27 +115,36 @@ type open struct {
 type walker struct {
 	random *rand.Rand
 	steps  []string
-	size   int
+	// first is the number of hosts to begin with, size the desired one, and least the fewest voters that there may be
+	// until all is whole.
+	first, size, least int
 	// stay are the hosts whose Machines nobody has deleted; leave are those that may
 	// not have gone yet.
 	stay, leave []*host
 	gone        []string
 	opened      []*open
 	next        int
-	moved       int
+	// moved counts the moves so far, and taken names them.
+	moved int
+	taken []string
+	// due are the moves that it still has to take, and left the seconds for others.
+	due  []move
+	left int
 	// fragile: a member was lost for good, and what takes its place may not vote yet.
 	fragile bool
 	// noOperator: a fault keeps it down until the walk undoes that.
 	noOperator bool
-	// revision is that of etcd's pods once they are as they were last set.
+	// over: the walk no longer knows which hosts there are.
+	over bool
+	// revision is that of etcd's pods once they are as they were last set. revising: they may not be yet.
 	revision int
+	revising bool
+	// slower is the last hardware speed; rotates says that the walk rotates the CA.
+	slower, rotates bool
 }
 
-func newWalker(random *rand.Rand) *walker {
-	w := &walker{random: random, size: 3, revision: 1}
-	if random.IntN(oneInLarge) == 0 {
-		w.size = 5
-	}
+func newWalker(random *rand.Rand, size int) *walker {
+	w := &walker{random: random, first: size, size: size, least: size, revision: 1}
 	for ; w.next < w.size; w.next++ {
 		name := fmt.Sprintf("master-%d", w.next)
 		w.stay = append(w.stay, &host{name: name, like: name, votes: true})
@@ -114,118 +156,94 @@ func (w *walker) step(format string, arguments ...any) {
 	w.steps = append(w.steps, fmt.Sprintf(format, arguments...))
 }
 
-// taken counts members that faults keep from voting, and spare says how many more
-// may be.
-func (w *walker) taken() int {
-	count := 0
-	for _, o := range w.opened {
-		if o.takes {
-			count++
-		}
-	}
-	return count
-}
-
-func (w *walker) spare() int {
-	if w.fragile {
-		return 0
-	}
-	return (w.size-1)/2 - w.taken()
-}
-
-func (w *walker) busy(h *host) bool {
-	return slices.ContainsFunc(w.opened, func(o *open) bool { return o.about == h })
-}
-
-// free are hosts that stay and to which nothing is being done.
-func (w *walker) free() []*host {
-	return slices.DeleteFunc(slices.Clone(w.stay), func(h *host) bool { return w.busy(h) || h.held })
-}
-
 func pick[T any](random *rand.Rand, from []T) T { return from[random.IntN(len(from))] }
 
-// choice is a kind of move, how often it is taken, and whether it can be now.
-type choice struct {
-	weight   int
-	possible bool
-	take     func()
-}
-
-// voting are free hosts whose member votes for certain.
-func (w *walker) voting() []*host {
-	return slices.DeleteFunc(w.free(), func(h *host) bool { return !h.votes })
-}
-
-// deletable are free hosts whose Machine can be waited for to have its hook.
-func (w *walker) deletable() []*host {
-	return slices.DeleteFunc(w.free(), func(h *host) bool { return h.stripped && w.noOperator })
-}
-
-func (w *walker) choices() []choice {
-	free, spare := len(w.free()) > 0, w.spare() > 0
-	room := len(w.opened) < mostOpen
-	harm := free && spare && room
-	// Nobody is deleted beside a member that is lost for good, nor while a member that
-	// the removal would need may be away.
-	delete := len(w.deletable()) > 0 && !w.fragile && len(w.leave) < mostLeaving
-	quiet := !w.fragile && w.taken() == 0 && !w.noOperator && len(w.opened) == 0
-	choices := []choice{
-		{40, w.moved == 1, w.outage},
-		{5, delete, w.replace},
-		{2, quiet && free && len(w.leave) == 0, w.destroy},
-		{2, free, w.strip},
-		{2, free && room, w.drain},
-		{1, free && room, w.cordon},
-		{1, quiet && free && len(w.leave) == 0, w.reboot},
-		{1, free, w.deleteGuard},
-		{1, len(w.voting()) > 0, w.deleteCertificate},
-		{1, spare && room && !w.noOperator, w.set},
-		{2, quiet, w.settle},
-		{4, len(w.opened) > 0, func() { w.close(w.random.IntN(len(w.opened))) }},
+// choose undoes what has lasted long enough, and returns the next move. The moves that are due come after two others,
+// which they then meet.
+func (w *walker) choose() (m move, found bool) {
+	if w.over {
+		return move{}, false
 	}
-	for _, f := range faults.OnOperator {
-		choices = append(choices, choice{f.Often, !w.noOperator && (room || f.Undo == ""), func() { w.harmOperator(f) }})
-	}
-	for _, f := range faults.All {
-		choices = append(choices, choice{f.Often, harm && len(w.targets(f)) > 0, func() { w.fault(f) }})
-	}
-	return choices
-}
-
-// targets are hosts that the fault can be done to. Only where a member voted is it
-// certain that etcd runs.
-func (w *walker) targets(f faults.Fault) []*host {
-	if f.OnEtcd {
-		return w.voting()
-	}
-	return w.free()
-}
-
-// move takes one move, undoes what has lasted long enough, and lets time pass.
-func (w *walker) move() {
+	w.closeAll(func(o *open) bool { return w.moved-o.since >= longestOpen })
+	// A move is possible or not as the one that it would be.
 	w.moved++
-	w.closeAll(func(o *open) bool { return w.moved-o.since > longestOpen })
-	var possible []choice
+	defer func() { w.moved-- }()
+	// Whatever ends the walk comes last.
+	last := func(m move) bool { return slices.Contains(m.asks, "Advice") }
+	if i := slices.IndexFunc(w.due, func(m move) bool { return m.name == outageMove || w.moved > 2 && !last(m) }); i >= 0 {
+		return w.prepare(i), true
+	}
+	var possible []move
 	total := 0
-	for _, c := range w.choices() {
-		if c.possible {
-			possible = append(possible, c)
-			total += c.weight
+	for _, m := range moves() {
+		fits := m.seconds <= w.left || m.seconds <= shortMove && w.moved+len(w.due) <= fewestMoves
+		if w.moved == 2 && len(w.due) > 0 && slices.Contains(chores, w.due[0].name) {
+			fits = slices.Contains(obstacles, m.name)
+		}
+		// What is due must stay possible.
+		spoils := last(m) && (len(w.due) > 0 || w.moved < fewestMoves) || len(w.due) > 0 && (m.name == "grow" || m.name == shrinkMove)
+		if fits && !spoils && w.moved <= mostMoves && m.possible(w) {
+			possible, total = append(possible, m), total+m.weight
 		}
 	}
+	if total == 0 && len(w.due) > 0 {
+		return w.prepare(0), true
+	}
+	if total == 0 {
+		return move{}, false
+	}
 	n := w.random.IntN(total)
-	for _, c := range possible {
-		if n -= c.weight; n < 0 {
-			c.take()
+	for _, m = range possible {
+		if n -= m.weight; n < 0 {
 			break
 		}
 	}
-	longest := pick(w.random, []int{1, 1, 4, 12})
-	w.step("sleep: {from: 200ms, to: %ds}", longest)
+	w.left -= m.seconds
+	return m, true
 }
 
-func (w *walker) begin(about *host, takes bool, undo func()) {
-	w.opened = append(w.opened, &open{since: w.moved, about: about, takes: takes, undo: undo})
+// prepare returns a move that is due, after undoing as much as is in its way.
+func (w *walker) prepare(i int) move {
+	m := w.due[i]
+	w.due = slices.Delete(w.due, i, i+1)
+	if m.name == "undo" && len(w.opened) == 0 {
+		w.cordon()
+	}
+	for len(w.opened) > 0 && !m.possible(w) {
+		w.close(0)
+	}
+	if !m.possible(w) {
+		w.settle()
+	}
+	return m
+}
+
+// move takes one move, and lets time pass.
+func (w *walker) move(m move) {
+	w.moved++
+	w.taken = append(w.taken, m.name)
+	m.take(w)
+	w.step("sleep: {from: 200ms, to: %ds} # after move %d: %s", pick(w.random, []int{1, 1, 4, 12}), w.moved, m.name)
+}
+
+func (w *walker) begin(about *host, kind kind, undo func()) {
+	o := &open{since: w.moved, about: about, kind: kind, undo: undo}
+	if len(w.taken) > 0 {
+		o.name = w.taken[len(w.taken)-1]
+	}
+	w.opened = append(w.opened, o)
+}
+
+// await begins work of the operator. It gets time to meet what is open. In the end all that could keep it from
+// finishing is undone, and then done waits for it.
+func (w *walker) await(about *host, kind kind, done func()) {
+	if len(w.opened) > 0 {
+		w.step("sleep: {from: 15s, to: 25s}")
+	}
+	w.begin(about, kind, func() {
+		w.closeAll(everything)
+		done()
+	})
 }
 
 func (w *walker) close(i int) {
@@ -234,11 +252,77 @@ func (w *walker) close(i int) {
 	o.undo()
 }
 
-// closeAll undoes all of a kind.
-func (w *walker) closeAll(kind func(*open) bool) {
-	for i := slices.IndexFunc(w.opened, kind); i >= 0; i = slices.IndexFunc(w.opened, kind) {
+func (w *walker) closeOne() { w.close(w.random.IntN(len(w.opened))) }
+
+func everything(*open) bool { return true }
+
+// closeAll undoes all that is chosen. A drained node is switched off first, while the rest is still in place.
+func (w *walker) closeAll(chosen func(*open) bool) {
+	for {
+		i := slices.IndexFunc(w.opened, func(o *open) bool { return chosen(o) && o.kind == maintenance })
+		if i < 0 {
+			i = slices.IndexFunc(w.opened, chosen)
+		}
+		if i < 0 {
+			return
+		}
 		w.close(i)
 	}
+}
+
+// count counts what is open of these kinds.
+func (w *walker) count(kinds ...kind) int {
+	count := 0
+	for _, o := range w.opened {
+		if slices.Contains(kinds, o.kind) {
+			count++
+		}
+	}
+	return count
+}
+
+// isOpen reports whether a move of that name has not been undone yet.
+func (w *walker) isOpen(name string) bool {
+	return slices.ContainsFunc(w.opened, func(o *open) bool { return o.name == name })
+}
+
+// spare says how many more members a fault may take. Work and maintenance may begin without: there the operator has to
+// see what quorum can spare.
+func (w *walker) spare() int {
+	if w.fragile {
+		return 0
+	}
+	return (w.least-1)/2 - w.count(harm, cut, work, maintenance)
+}
+
+func (w *walker) room() bool    { return len(w.opened) < mostOpen }
+func (w *walker) mayOpen() bool { return w.room() && len(w.free()) > 0 }
+
+// mayHarm: a stopped operator is started again on a host that works.
+func (w *walker) mayHarm() bool { return w.room() && w.spare() > 0 && !w.noOperator }
+
+func (w *walker) atRest() bool {
+	return !w.fragile && len(w.opened) == 0 && len(w.leave) == 0 && w.least == w.size && len(w.free()) > 0
+}
+
+// operatorMayBeAway: it is stopped, or its host may be.
+func (w *walker) operatorMayBeAway() bool { return w.noOperator || w.count(harm) > 0 }
+
+// named are the hosts that stay and have a name.
+func (w *walker) named() []*host {
+	return slices.DeleteFunc(slices.Clone(w.stay), func(h *host) bool { return h.name == "" })
+}
+
+// free are hosts that stay and to which nothing is being done.
+func (w *walker) free() []*host {
+	return slices.DeleteFunc(w.named(), func(h *host) bool {
+		return h.held || slices.ContainsFunc(w.opened, func(o *open) bool { return o.about == h })
+	})
+}
+
+// voting are free hosts whose member votes for certain.
+func (w *walker) voting() []*host {
+	return slices.DeleteFunc(w.free(), func(h *host) bool { return !h.votes })
 }
 
 // there waits until a new host can have something done to it.
@@ -249,221 +333,19 @@ func (w *walker) there(h *host) {
 	}
 }
 
-func (w *walker) fault(f faults.Fault) {
-	h := pick(w.random, w.targets(f))
-	w.there(h)
-	if f.OnEtcd {
-		w.etcdRuns(h)
-	}
-	w.step("%s: {host: %s}", f.Name, h.name)
-	w.begin(h, true, func() {
-		if f.Undo.Name == "" {
-			// The operator may have to mend it.
-			w.closeAll(func(o *open) bool { return o.about == nil && !o.takes })
-			w.step("wait: {until: 'member(%q).healthy', within: 3m}", h.name)
-			return
-		}
-		w.step("%s: {host: %s}", f.Undo.Name, h.name)
-	})
-}
-
-// set changes a setting of etcd, for which every member is restarted once: one is away at a time.
-func (w *walker) set() {
-	speed := "Slower"
-	if w.revision%2 == 0 {
-		speed = "Standard"
-	}
-	w.revision++
-	w.step("edit: {object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}, merge: {spec: {controlPlaneHardwareSpeed: %s}}}", speed)
-	w.begin(nil, true, func() {
-		w.closeAll(func(*open) bool { return true })
-		w.step("wait: {until: 'all(revisions, .current == %d and .target == 0)', within: 6m}", w.revision)
-	})
-}
-
-// etcdRuns waits for the host's etcd: one whose host was powered on a moment ago is not
-// back yet.
-func (w *walker) etcdRuns(h *host) {
-	w.step(`run: {command: [sh, -c, 'grep -qzxe "ETCD_NAME=%s" /proc/[0-9]*/environ 2>/dev/null'], within: 1m}`, h.name)
-}
-
-// runs waits for a process of the operator: one that was ended comes back by
-// itself.
-func (w *walker) runs() {
-	w.step(`run: {command: [sh, -c, 'ls -l /proc/[0-9]*/exe 2>/dev/null | grep -q cluster-etcd-operator'], within: 1m}`)
-}
-
-// outage keeps a voter or the operator away for so long that an alert is due. It is a
-// first move, because alerts wait for a quarter of an hour after planned work.
-func (w *walker) outage() {
-	var outages []func()
-	for _, f := range faults.All {
-		if f.Effect == faults.Down && f.Undo.Name != "" && f.Often > 0 {
-			outages = append(outages, func() { w.fault(f) })
-		}
-	}
-	for _, f := range faults.OnOperator {
-		if f.Undo != "" {
-			outages = append(outages, func() { w.harmOperator(f) })
-		}
-	}
-	// Prometheus finds its targets.
-	w.step("sleep: {for: 25s}")
-	pick(w.random, outages)()
-	w.step("sleep: {for: 50s}")
-	w.finish()
-}
-
-func (w *walker) harmOperator(f faults.OperatorFault) {
-	w.runs()
-	w.step("operator: {do: %s}", f.Name)
-	if f.Undo == "" {
-		return
-	}
-	w.noOperator = true
-	w.begin(nil, false, func() {
-		w.step("operator: {do: %s}", f.Undo)
-		// One that was paused for longer than its lease ends by itself now.
-		w.step("sleep: {for: 3s}")
-		w.noOperator = false
-	})
-}
-
-// replace deletes a Machine and makes another one, in either order.
-func (w *walker) replace() {
-	old := pick(w.random, w.deletable())
-	w.there(old)
-	fresh := w.newHost(old)
-	remove := func() {
-		w.protected(old)
-		w.step("delete: {machine: %s}", old.name)
-		w.leaves(old)
-	}
-	produce := func() {
-		if w.random.IntN(4) == 0 {
-			fresh.held = true
-			w.step("hold-boot: {host: %s}", fresh.name)
-			w.begin(fresh, false, func() {
-				w.step("wait: {until: 'machine(%q).phase == \"Provisioned\"', within: 2m}", fresh.name)
-				w.step("start: {host: %s}", fresh.name)
-				fresh.held = false
-			})
-		}
-		w.step("create: {machine: %s, like: %s}", fresh.name, old.like)
-		w.stay = append(w.stay, fresh)
-	}
-	if w.random.IntN(2) == 0 {
-		remove()
-		w.pause()
-		produce()
-	} else {
-		produce()
-		w.pause()
-		remove()
-	}
-}
-
-func (w *walker) pause() {
-	if w.random.IntN(2) == 0 {
-		w.step("sleep: {from: 100ms, to: %ds}", pick(w.random, []int{1, 5, 20}))
-	}
-}
-
-func (w *walker) newHost(old *host) *host {
-	h := &host{name: fmt.Sprintf("master-%d", w.next), like: old.like, fresh: true}
-	w.next++
-	return h
-}
-
-func (w *walker) leaves(h *host) {
-	w.stay = slices.DeleteFunc(w.stay, func(other *host) bool { return other == h })
-	w.leave = append(w.leave, h)
-	w.gone = append(w.gone, h.name)
-}
-
-// destroy loses a host for good; what people and a cloud do then follows.
-func (w *walker) destroy() {
-	old := pick(w.random, w.free())
-	w.there(old)
-	w.protected(old)
-	w.fragile = true
-	w.step("destroy: {host: %s}", old.name)
-	w.pause()
-	w.step("delete: {machine: %s}", old.name)
-	w.step("delete: {object: {apiVersion: v1, kind: Node, name: %s}}", old.name)
-	w.leaves(old)
-	w.pause()
-	fresh := w.newHost(old)
-	w.step("create: {machine: %s, like: %s}", fresh.name, old.like)
-	w.stay = append(w.stay, fresh)
-}
-
-func (w *walker) strip() {
-	h := pick(w.random, w.free())
-	h.stripped = true
-	if w.random.IntN(3) == 0 {
-		w.step("fight: {machine: %s, every: 2s, for: 10s}", h.name)
-		w.step("sleep: {for: 12s}")
-		return
-	}
-	w.step("strip: {machine: %s}", h.name)
-}
-
-// protected waits until the Machine has its hook again: to delete one without it is
-// to give its member up, which is a fault of another kind.
-func (w *walker) protected(h *host) {
-	if h.stripped {
-		w.step("wait: {until: 'machine(%q).hooked', within: 6m}", h.name)
-	}
-}
-
-// drain has somebody drain a node, for a while, whatever comes of it.
-func (w *walker) drain() {
-	h := pick(w.random, w.free())
-	w.there(h)
-	w.step("drain: {node: %s, background: true, within: %ds}", h.name, 10+w.random.IntN(30))
-	w.uncordonLater(h)
-}
-
-func (w *walker) cordon() {
-	h := pick(w.random, w.free())
-	w.there(h)
-	w.step("cordon: {node: %s}", h.name)
-	w.uncordonLater(h)
-}
-
-func (w *walker) uncordonLater(h *host) {
-	w.begin(h, false, func() { w.step("uncordon: {node: %s}", h.name) })
-}
-
-func (w *walker) reboot() {
-	w.settle()
-	h := pick(w.random, w.free())
-	w.step("reboot: {node: %s, within: 4m}", h.name)
-}
-
-func (w *walker) deleteGuard() {
-	h := pick(w.random, w.free())
-	w.step("run: {command: [kubectl, -n, openshift-etcd, delete, pod, etcd-guard-%s, --ignore-not-found, --wait=false]}", h.name)
-}
-
-// deleteCertificate has a member get another one, without a restart.
-func (w *walker) deleteCertificate() {
-	w.step("delete: {object: {apiVersion: v1, kind: Secret, namespace: openshift-etcd, name: %s}}", "etcd-serving-"+pick(w.random, w.voting()).name)
-}
-
 // settle waits until all is whole.
 func (w *walker) settle() {
-	w.step("wait: {until: 'healthyVoters == %d and len(members) == %d and len(machines) == %d and none(machines, .deleting) and all(machines, .hooked) and count(guards, .ready) == %d', within: 6m}", w.size, w.size, w.size, w.size)
-	w.leave, w.fragile = nil, false
+	w.step("wait: {until: 'healthyVoters == %[1]d and len(members) == %[1]d and len(machines) == %[1]d and none(machines, .deleting) "+
+		"and all(machines, .hooked) and count(guards, .ready) == %[1]d', within: 6m}", w.size)
+	w.leave, w.fragile, w.least = nil, false, w.size
 	for _, h := range w.stay {
-		h.fresh, h.stripped, h.votes = false, false, true
+		h.fresh, h.stripped, h.votes, h.unguarded = false, false, true, false
 	}
 }
 
 // finish undoes everything, and waits until all is whole without anybody's help.
 func (w *walker) finish() {
-	w.closeAll(func(*open) bool { return true })
+	w.closeAll(everything)
 	w.settle()
 }
 
@@ -473,8 +355,13 @@ const longestGap = 45
 
 func (w *walker) text(name string, seed int64) string {
 	var text strings.Builder
-	fmt.Fprintf(&text, "name: %s\nabout: A random walk of %d moves, from seed %d.\ncontrol-planes: %d\n", name, w.moved, seed, w.size)
-	fmt.Fprintf(&text, "load: {clients: 4, writes: 60}\nmax-write-gap: %ds\nmin-voters: %d\ndeadline: 30m\n", longestGap, w.size/2+1)
+	fmt.Fprintf(&text, "name: %s\nabout: 'A random walk of %d moves, from seed %d: %s.'\n", name, w.moved, seed, strings.Join(w.taken, ", "))
+	fmt.Fprintf(&text, "control-planes: %d\noperator-pod: true\nshort-lease: true\napi-server-operator: %t\n", w.first, w.rotates)
+	fewest := w.first
+	if slices.Contains(w.taken, shrinkMove) {
+		fewest = 3
+	}
+	fmt.Fprintf(&text, "load: {clients: 3, writes: 12}\nmax-write-gap: %ds\nmin-voters: %d\ndeadline: 30m\n", longestGap, fewest/2+1)
 	if len(w.gone) > 0 {
 		fmt.Fprintf(&text, "gone: [%s]\n", strings.Join(w.gone, ", "))
 	}

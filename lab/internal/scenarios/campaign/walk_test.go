@@ -2,6 +2,8 @@ package campaign
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,7 +24,10 @@ func parsed(t *testing.T, w Walk) *scenario.Scenario {
 
 // state is what a walk has done so far, followed step by step.
 type state struct {
-	size int
+	// size is the desired number of voters, and least the fewest that there may be.
+	size, least int
+	// work is what the operator restarts members for.
+	work map[string]bool
 	// live and deleted are Machines; lost are hosts without a living member: by what.
 	live, deleted map[string]bool
 	lost          map[string]string
@@ -48,6 +53,16 @@ func (s *state) follow(step scenario.Step) string {
 		if _, name, found := strings.Cut(strings.Join(action.Command, " "), "ETCD_NAME="); found {
 			s.runs, _, _ = strings.Cut(name, `"`)
 		}
+		if _, name, found := strings.Cut(action.Command[len(action.Command)-1], "oc-etcd replace "); found {
+			name, _, _ = strings.Cut(name, ";")
+			why := needs(name)
+			delete(s.live, name)
+			s.deleted[name], s.live["copy of "+name] = true, true
+			return why
+		}
+		if strings.HasPrefix(action.Command[len(action.Command)-1], "rm -r") {
+			s.runs = runs
+		}
 	case *scenario.Create:
 		s.live[action.Machine] = true
 		if !strings.HasPrefix(action.Like, "master-") {
@@ -67,7 +82,25 @@ func (s *state) follow(step scenario.Step) string {
 	case *scenario.Host:
 		harm, undone := faults.Named(step.Kind)
 		was, _ := faults.Named(s.lost[action.Host])
-		switch {
+		switch link := "link " + action.Host + " " + action.Peer; {
+		case harm.Link && undone && s.lost[link] == "":
+			return "nothing is there to be undone on " + link
+		case harm.Link && undone:
+			delete(s.lost, link)
+			return ""
+		case harm.Link:
+			// It can cost one of its ends the vote.
+			s.lost[link] = step.Kind
+			return s.besideWork()
+		case harm.Moves && harm.Effect == faults.None:
+			s.work[action.Host] = true
+			return needs(action.Host)
+		case action.IfDrained:
+			s.undone["off"+action.Host] = true
+			return needs(action.Host)
+		case undone && s.undone["off"+action.Host]:
+			delete(s.undone, "off"+action.Host)
+			return ""
 		case harm.Effect == faults.None && undone:
 			delete(s.undone, harm.Name+action.Host)
 			return ""
@@ -89,7 +122,7 @@ func (s *state) follow(step scenario.Step) string {
 		}
 		s.lost[action.Host] = step.Kind
 		s.fragile = s.fragile || step.Kind == "destroy"
-		return needs(action.Host)
+		return needs(action.Host) + s.besideWork()
 	case *scenario.Operator:
 		was := s.operator
 		harm, undone := faults.NamedOnOperator(action.Do)
@@ -118,16 +151,16 @@ func (s *state) follow(step scenario.Step) string {
 		}
 		return needs(action.Node)
 	case *scenario.Edit:
-		// Members are restarted, one at a time.
-		s.lost["for a setting"] = "edit"
-		if s.operator != "" {
-			return "a setting is changed without an operator"
+		if size, resized := action.InstallConfig["controlPlane"].(map[string]any); resized {
+			s.size, s.least = size["replicas"].(int), 3
+		} else {
+			s.work["revision"] = true
 		}
 	case *scenario.Wait:
 		text := action.Until.Text
 		if strings.Contains(text, "revisions") {
-			delete(s.lost, "for a setting")
-			if len(s.lost) > 0 || s.operator != "" {
+			delete(s.work, "revision")
+			if slices.ContainsFunc(slices.Collect(maps.Values(s.lost)), func(how string) bool { return !mends(how) && how != "destroy" }) || s.operator != "" {
 				return fmt.Sprintf("the setting cannot reach all: %v, operator %q", s.lost, s.operator)
 			}
 		}
@@ -140,10 +173,13 @@ func (s *state) follow(step scenario.Step) string {
 					return host + " is away for ever"
 				}
 			}
-			s.lost, s.fragile = map[string]string{}, false
+			s.lost, s.fragile, s.least = map[string]string{}, false, s.size
 		}
+		maps.DeleteFunc(s.work, func(host string, _ bool) bool {
+			return strings.Contains(text, fmt.Sprintf("address in node(%q)", host))
+		})
 		for host, how := range s.lost {
-			if mends(how) && strings.Contains(text, fmt.Sprintf("member(%q).healthy", host)) {
+			if mends(how) && strings.HasPrefix(text, fmt.Sprintf("member(%q).healthy", host)) {
 				delete(s.lost, host)
 			}
 		}
@@ -155,16 +191,26 @@ func (s *state) follow(step scenario.Step) string {
 }
 
 // mends reports whether a member comes back by itself.
-func mends(how string) bool { return how == "kill-etcd" || how == "lose-manifest" }
+func mends(how string) bool {
+	return how == "kill-etcd" || how == "lose-manifest" || how == "new-address"
+}
+
+// besideWork: a fault must leave a voter for the one that the operator may be restarting.
+func (s *state) besideWork() string {
+	if len(s.work) > 0 && s.away()+1 > (s.least-1)/2 {
+		return fmt.Sprintf("%v are away while the operator works on %v", s.lost, s.work)
+	}
+	return ""
+}
 
 func (s *state) away() int { return len(s.lost) }
 
 func TestWalksCanBePlayedAndKeepAMajorityAlive(t *testing.T) {
 	kinds := map[string]int{}
 	for seed := range int64(seeds) {
-		w := NewWalk("walk", seed, All)
+		w := NewWalk(int(seed)+1, seed, All)
 		played := parsed(t, w)
-		s := &state{size: played.ControlPlanes, live: map[string]bool{}, deleted: map[string]bool{}, lost: map[string]string{}, undone: map[string]bool{}}
+		s := &state{size: played.ControlPlanes, least: played.ControlPlanes, work: map[string]bool{}, live: map[string]bool{}, deleted: map[string]bool{}, lost: map[string]string{}, undone: map[string]bool{}}
 		for i := range played.ControlPlanes {
 			s.live[fmt.Sprintf("master-%d", i)] = true
 		}
@@ -172,7 +218,7 @@ func TestWalksCanBePlayedAndKeepAMajorityAlive(t *testing.T) {
 			if why := s.follow(step); why != "" {
 				t.Fatalf("seed %d, line %d, %s: %s\n%s", seed, step.Line, step, why, w.Text)
 			}
-			if most := (s.size - 1) / 2; s.away() > most {
+			if most := (s.least - 1) / 2; s.away() > most {
 				t.Fatalf("seed %d, line %d, %s: %v are away, at most %d may be\n%s", seed, step.Line, step, s.lost, most, w.Text)
 			}
 			if s.fragile && s.away() > 1 {
@@ -189,7 +235,7 @@ func TestWalksCanBePlayedAndKeepAMajorityAlive(t *testing.T) {
 	}
 	for _, kind := range []string{
 		"create machine", "delete machine", "delete node", "destroy", "terminate", "partition", "pause", "pause-etcd", "slow-etcd", "stop-kubelet", "kill-etcd", "lose-manifest", "edit",
-		"kill the operator", "restart the operator", "pause the operator", "stop the operator", "partition the operator", "strip", "fight", "drain", "cordon", "reboot", "delete guard", "delete secret", "hold-boot",
+		"kill the operator", "restart the operator", "pause the operator", "stop the operator", "cut-link", "cut-link-to", "add-address", "new-address", "strip", "fight", "drain", "cordon", "reboot", "delete guard", "delete secret", "hold-boot",
 	} {
 		if kinds[kind] < 5 {
 			t.Errorf("%q occurs %d times in %d walks", kind, kinds[kind], seeds)
@@ -198,20 +244,20 @@ func TestWalksCanBePlayedAndKeepAMajorityAlive(t *testing.T) {
 }
 
 // Without them, "each fault that lasts raises its alert" would hold of no fault.
-func TestManyWalksHaveAFaultThatLastsUntilItsAlertIsDue(t *testing.T) {
+func TestSomeWalksHaveAFaultThatLastsUntilItsAlertIsDue(t *testing.T) {
 	lasting := 0
 	for seed := range int64(seeds) {
-		if strings.Contains(NewWalk("walk", seed, 1).Text, "sleep: {for: 50s}") {
+		if strings.Contains(NewWalk(int(seed)+1, seed, 1).Text, "sleep: {for: 50s}") {
 			lasting++
 		}
 	}
-	if lasting < seeds/3 {
+	if lasting < seeds/fullRound {
 		t.Errorf("%d of %d walks have one", lasting, seeds)
 	}
 }
 
 func TestASeedAlwaysMakesTheSameWalkAndOthersAnother(t *testing.T) {
-	a, b, c := NewWalk("walk", 7, All), NewWalk("walk", 7, All), NewWalk("walk", 8, All)
+	a, b, c := NewWalk(1, 7, All), NewWalk(1, 7, All), NewWalk(1, 8, All)
 	if a != b {
 		t.Error("one seed makes two walks")
 	}
@@ -222,10 +268,10 @@ func TestASeedAlwaysMakesTheSameWalkAndOthersAnother(t *testing.T) {
 
 func TestTheBeginningOfAWalkHasItsFirstSteps(t *testing.T) {
 	for seed := range int64(50) {
-		whole := NewWalk("walk", seed, All)
+		whole := NewWalk(int(seed)+1, seed, All)
 		all := parsed(t, whole).Steps
 		for moves := range whole.Moves {
-			beginning := NewWalk("walk", seed, moves)
+			beginning := NewWalk(int(seed)+1, seed, moves)
 			steps := parsed(t, beginning).Steps
 			if beginning.Moves != moves {
 				t.Fatalf("seed %d: %d moves of %d wanted", seed, beginning.Moves, moves)
@@ -239,7 +285,7 @@ func TestTheBeginningOfAWalkHasItsFirstSteps(t *testing.T) {
 				t.Errorf("seed %d: the first %d moves have %d steps of the walk:\n%s", seed, moves, same, beginning.Text)
 			}
 		}
-		if longer := NewWalk("walk", seed, whole.Moves+5); longer != whole {
+		if longer := NewWalk(int(seed)+1, seed, whole.Moves+5); longer != whole {
 			t.Errorf("seed %d: more moves than there are make another walk", seed)
 		}
 	}
