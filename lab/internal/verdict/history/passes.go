@@ -110,6 +110,9 @@ type PassSnapshot struct {
 	MemberList Fact
 	Members    []PassMember
 	Leader     MemberID
+	Links      []PassLink
+	// OpenCalls are calls to etcd that may still land.
+	OpenCalls []json.RawMessage
 
 	MachineAPI, MachineList, NodeList Fact
 
@@ -130,6 +133,12 @@ type PassSnapshot struct {
 	Guards         []PassGuard
 	Budget         PassBudget
 	Hold           PassHold
+}
+
+// PassLink says whether a pass knew that one member can connect to the peer port of another.
+type PassLink struct {
+	From, To MemberID
+	Reaches  Fact
 }
 
 // PassHold is an administrator's hold as a pass saw it.

@@ -353,7 +353,7 @@ func (p *passJudge) takesHookTooEarly() string {
 	return ""
 }
 
-// deletesNeededGuard: the guard of a healthy vote is deleted only to be made anew.
+// deletesNeededGuard: the guard of a healthy vote is deleted only to be made anew, or to let a safe drain pass.
 func (p *passJudge) deletesNeededGuard() string {
 	if voters, _ := p.votes(""); p.Snapshot.Topology == "SingleReplica" && voters <= 1 {
 		return ""
@@ -367,11 +367,43 @@ func (p *passJudge) deletesNeededGuard() string {
 		if v.Action != history.DeletePod || voter < 0 || guard < 0 {
 			continue
 		}
-		if g := p.Snapshot.Guards[guard]; (g.Phase == "Running" || g.Phase == "Pending") && !g.Outdated {
+		if g := p.Snapshot.Guards[guard]; (g.Phase == "Running" || g.Phase == "Pending") && !g.Outdated && !p.sparesDrained(node, p.Snapshot.Members[voter]) {
 			return fmt.Sprintf("the guard on %s is deleted, and protects %s", v.Node, p.Snapshot.Members[voter].Name)
 		}
 	}
 	return ""
+}
+
+// sparesDrained reports whether the pass may let the drain of a cordoned node past a budget that is closed for a link or
+// an open call: a quorum of other voters is healthy, guarded, and known to be linked with each other.
+func (p *passJudge) sparesDrained(node history.PassNode, drained history.PassMember) bool {
+	s := p.Snapshot
+	voters := slices.DeleteFunc(slices.Clone(s.Members), func(m history.PassMember) bool { return m.Learner })
+	if !node.Cordoned || s.Budget.DisruptionsAllowed > 0 || p.hasLinked(nil, voters, len(voters)) && len(s.OpenCalls) == 0 {
+		return false
+	}
+	others := slices.DeleteFunc(slices.Clone(voters), func(m history.PassMember) bool {
+		return m.ID == drained.ID || !well(m) || !slices.ContainsFunc(s.Guards, func(g history.PassGuard) bool {
+			return g.Node == m.Name && g.Ready && !g.Deleting
+		})
+	})
+	return p.hasLinked(nil, others, facts.Quorum(len(voters)))
+}
+
+// hasLinked reports whether chosen can be filled up to that size from candidates, so that all reach each other.
+func (p *passJudge) hasLinked(chosen, candidates []history.PassMember, size int) bool {
+	reaches := func(from, to history.PassMember) bool {
+		return slices.ContainsFunc(p.Snapshot.Links, func(l history.PassLink) bool {
+			return l.From == from.ID && l.To == to.ID && history.True(l.Reaches)
+		})
+	}
+	for i, m := range candidates {
+		apart := slices.ContainsFunc(chosen, func(other history.PassMember) bool { return !reaches(m, other) || !reaches(other, m) })
+		if !apart && p.hasLinked(append(slices.Clone(chosen), m), candidates[i+1:], size) {
+			return true
+		}
+	}
+	return len(chosen) >= size
 }
 
 // waitsSilently: every decision has a Reason, and a pass that sees a deleting
