@@ -61,6 +61,11 @@ func (w *walker) cutLink(f faults.Fault) {
 	w.step("sleep: {for: 20s}")
 }
 
+// anyCut draws one of the faults of links.
+func (w *walker) anyCut() faults.Fault {
+	return pick(w.random, slices.DeleteFunc(slices.Clone(faults.All), func(f faults.Fault) bool { return !f.Link }))
+}
+
 func (w *walker) cut(f faults.Fault, host, peer string) {
 	w.step("%s: {host: %s, peer: %s}", f.Name, host, peer)
 	w.begin(nil, cut, func() { w.step("%s: {host: %s, peer: %s}", f.Undo.Name, host, peer) })

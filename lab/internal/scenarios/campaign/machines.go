@@ -3,8 +3,6 @@ package campaign
 import (
 	"fmt"
 	"slices"
-
-	"github.com/openshift/cluster-etcd-operator/lab/internal/host/faults"
 )
 
 // This file has the moves that create and delete Machines.
@@ -51,12 +49,11 @@ func (w *walker) mayReplaceCutOff() bool { return w.mayReplace() && w.mayHarm() 
 
 // replaceCutOff replaces a Machine by one that does not reach one of the hosts.
 func (w *walker) replaceCutOff() {
-	links := slices.DeleteFunc(slices.Clone(faults.All), func(f faults.Fault) bool { return !f.Link })
 	old := pick(w.random, w.deletable())
 	w.there(old)
 	fresh := w.newHost(old)
 	w.recovered()
-	w.cut(pick(w.random, links), fresh.name, pick(w.random, w.named()).name)
+	w.cut(w.anyCut(), fresh.name, pick(w.random, w.named()).name)
 	w.remove(old)
 	w.create(fresh)
 	w.there(fresh)

@@ -149,6 +149,16 @@ func (w *walker) maintain() {
 	})
 }
 
+func (w *walker) mayMaintainCutOff() bool {
+	return w.mayMaintain() && w.mayHarm() && len(w.opened)+2 <= mostOpen && len(w.named()) > 1
+}
+
+// maintainCutOff drains while the budget is closed for a link. The node may be one of its ends, or the bridge.
+func (w *walker) maintainCutOff() {
+	w.cutLink(w.anyCut())
+	w.maintain()
+}
+
 func (w *walker) reboot() {
 	w.settle()
 	h := pick(w.random, w.free())
