@@ -67,8 +67,12 @@ func (w *walker) anyCut() faults.Fault {
 }
 
 func (w *walker) cut(f faults.Fault, host, peer string) {
+	// One step heals both directions, so a link is cut once.
+	link := min(host, peer) + " " + max(host, peer)
+	w.closeAll(func(o *open) bool { return o.name == link })
 	w.step("%s: {host: %s, peer: %s}", f.Name, host, peer)
 	w.begin(nil, cut, func() { w.step("%s: {host: %s, peer: %s}", f.Undo.Name, host, peer) })
+	w.opened[len(w.opened)-1].name = link
 }
 
 func (w *walker) mayWipe() bool { return w.mayHarm() && len(w.voting()) > 0 && len(w.leave) == 0 }

@@ -101,7 +101,7 @@ const (
 
 // open is something that the walk has to undo, or to wait for.
 type open struct {
-	// name is the move that began it, and since its number.
+	// name is the move that began it, or the two ends of a link. since is the number of that move.
 	name  string
 	since int
 	// about is the host that it is done to, if there is one.

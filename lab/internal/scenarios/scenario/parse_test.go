@@ -24,7 +24,7 @@ func TestMistakesAreFoundWithFileAndLine(t *testing.T) {
 		"text that is no YAML":                          {"name: s\nsteps: [\n", 2, ""},
 		"an unknown field":                              {head + "stepps: []\n", 3, `the scenario has no field "stepps"`},
 		"an unknown field of the load":                  {head + "load:\n  clients: 4\n  write: 200\nsteps: [{cordon: {node: a}}]\n", 5, `load has no field "write"; it has: clients, writes`},
-		"an unknown step":                               {head + "steps:\n- cordon: {node: a}\n- explode: {host: a}\n", 5, `unknown step "explode"; steps are: assert, cordon`},
+		"an unknown step":                               {head + "steps:\n- cordon: {node: a}\n- explode: {host: a}\n", 5, `unknown step "explode"; steps are: add-address, assert, cordon`},
 		"an unknown field of a step":                    {head + "steps:\n- terminate:\n    hosst: a\n", 5, `step terminate has no field "hosst"; it has: host`},
 		"a fault of no host":                            {head + "steps:\n- slow: {}\n", 4, "host is missing"},
 		"an unknown field below a field":                {head + "steps:\n- expect:\n    event:\n      reasons: X\n", 6, `event has no field "reasons"; it has: reason, object, contains`},
@@ -124,6 +124,10 @@ func TestEveryStepIsReadAndSaysWhatItDoes(t *testing.T) {
 		"run: {command: [echo, $$a, $a]}":                                                                    "run echo $a HOST",
 	}
 	for _, act := range faults.Acts() {
+		if act.Link {
+			steps[act.Name+": {host: $a, peer: b}"] = act.Name + " HOST b"
+			continue
+		}
 		steps[act.Name+": {host: '${a}'}"] = act.Name + " HOST"
 	}
 	seen := map[string]bool{}

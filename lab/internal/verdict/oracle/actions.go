@@ -47,16 +47,17 @@ func (j *judge) findActions() (actions []action, elections []time.Duration) {
 func (j *judge) stops() []action {
 	var found []action
 	var before, listed facts.Facts
-	answered := map[string]time.Duration{}
+	answered, began := map[string]time.Duration{}, origins{}
 	for _, f := range j.Facts {
 		for _, m := range listed.Members {
+			moved := began.movedTo(before, m) != ""
 			if was := before.Process(m.Name); !m.Voter || was.PID == 0 || was == f.Process(m.Name) {
 				continue
 			}
 			// It stops answering before its process exits.
 			a := action{at: max(answered[m.Name], before.At-stopTime), stops: m.Name, knows: faultNotice}
 			switch {
-			case movedTo(before, m) != "":
+			case moved:
 				a.what = "the restart of " + m.Name + " for its new address"
 			case slices.ContainsFunc(before.Revisions, func(r facts.Revision) bool { return r.Node == m.Name && r.Target != 0 }):
 				a.what = "the restart of " + m.Name + " for a revision"
@@ -77,9 +78,15 @@ func (j *judge) stops() []action {
 	return found
 }
 
-// movedTo returns the address of a member's Node if the Node no longer has the member's.
-func movedTo(f facts.Facts, m facts.Member) string {
-	if addresses := f.NodeNamed(m.Name).Addresses; len(addresses) > 0 && !slices.Contains(addresses, m.Address) {
+// origins has the address that each etcd's member had when the process was first seen. The operator may update the
+// member list before the restart that makes etcd advertise a new one.
+type origins map[facts.Process]string
+
+// movedTo returns the address of a member's Node, if the Node no longer has the one that its etcd began with.
+func (o origins) movedTo(f facts.Facts, m facts.Member) string {
+	process := f.Process(m.Name)
+	o[process] = cmp.Or(o[process], m.Address)
+	if addresses := f.NodeNamed(m.Name).Addresses; len(addresses) > 0 && !slices.Contains(addresses, o[process]) {
 		return addresses[0]
 	}
 	return ""

@@ -196,7 +196,10 @@ func TestANewAddressAllowsOneRestartThatQuorumCanSpare(t *testing.T) {
 		story  *story
 		broken string
 	}{
-		"one restart":           {story: newStory().move(50, "mb").restart(60, "mb")},
+		"one restart": {story: newStory().move(50, "mb").restart(60, "mb")},
+		"after the member list was updated": {story: newStory().move(50, "mb").restart(90, "mb").members(55, storyEnd, func(m *facts.Member) {
+			m.Address = strings.Replace(m.Address, "10.b", "10.z", 1)
+		})},
 		"two restarts":          {newStory().move(50, "mb").restart(60, "mb").restart(100, "mb"), "no voter is restarted but"},
 		"of another voter":      {newStory().move(50, "mb").restart(60, "mc"), "no voter is restarted but"},
 		"beside a drained node": {newStory().drain(20, "mc").move(50, "mb").restart(60, "mb"), "a restart for a new address"},

@@ -24,7 +24,7 @@ type restart struct {
 	since time.Duration
 	// ran is when the process before was last seen.
 	ran time.Duration
-	// movedTo is the address that its Node had then, if the member had another.
+	// movedTo is the address that its Node had then, if the process had begun with another.
 	movedTo string
 }
 
@@ -33,7 +33,7 @@ func (r restart) String() string { return r.voter.Name + " at " + seconds(r.samp
 // findRestarts counts the processes of etcd as well.
 func (j *judge) findRestarts() (restarts []restart, processes int) {
 	running, seen := map[string]facts.Process{}, map[facts.Process]bool{}
-	ran, moved := map[string]time.Duration{}, map[string]string{}
+	ran, moved, began := map[string]time.Duration{}, map[string]string{}, origins{}
 	var since time.Duration
 	for _, f := range j.fresh(false) {
 		for _, m := range f.Members {
@@ -45,7 +45,7 @@ func (j *judge) findRestarts() (restarts []restart, processes int) {
 			if before.PID != 0 && before != now && m.Voter {
 				restarts = append(restarts, restart{m, f, since, ran[m.Name], moved[m.Name]})
 			}
-			ran[m.Name], moved[m.Name] = f.At, movedTo(f, m)
+			ran[m.Name], moved[m.Name] = f.At, began.movedTo(f, m)
 		}
 		since = f.At
 	}
