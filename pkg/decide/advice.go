@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
@@ -79,7 +80,7 @@ func MayDestroy(v *facts.View, loss reason.Loss, name string) reason.Target {
 // bearsALoss reports whether a quorum is healthy, and the health and the owner of every member are known. A member that
 // answers for another cluster may hold the only copy of some writes.
 func bearsALoss(v *facts.View) bool {
-	if !v.MemberList.Holds() || v.Contradiction != "" || v.HealthyVoters < facts.Quorum(v.Voters) {
+	if !gate.HasQuorum(v) || v.Contradiction != "" {
 		return false
 	}
 	return !slices.ContainsFunc(v.SortedMembers, func(m *facts.HostedMember) bool {
@@ -87,12 +88,15 @@ func bearsALoss(v *facts.View) bool {
 	})
 }
 
-// isNeeded reports whether a member is not known to be useless.
-func isNeeded(m *facts.HostedMember) bool { return m.Started && m.CountsAs() != facts.Unhealthy }
+// isNeeded reports whether the gate objects to advice that destroys a member.
+func isNeeded(v *facts.View, m *facts.HostedMember) bool {
+	permit, _ := gate.Ask(v, gate.Advice, m)
+	return !permit.Granted()
+}
 
 // removable: if another voter is down too, the fault may be elsewhere, and this member's data may still be needed.
 func removable(v *facts.View, m *facts.HostedMember) reason.Target {
-	if m == nil || isNeeded(m) {
+	if m == nil || isNeeded(v, m) {
 		return reason.Target{}
 	}
 	target := reason.Target{Kind: reason.TargetMember, Name: m.ID.String()}
@@ -159,7 +163,7 @@ func surplusMachine(v *facts.View, name facts.MachineName) reason.Target {
 // member list may have come from the wrong side of a split brain.
 func inUse(v *facts.View, node *facts.Node, machine *facts.Machine) bool {
 	if members := residents(v, node, machine); len(members) > 0 {
-		return slices.ContainsFunc(members, isNeeded)
+		return slices.ContainsFunc(members, func(m *facts.HostedMember) bool { return isNeeded(v, m) })
 	}
 	if node == nil {
 		return machine.NodeRef != ""

@@ -62,6 +62,7 @@ func (d *Decisions) advise(view *facts.View) {
 		fit(&d.Membership.Warnings[i].Finding)
 	}
 	fit(&d.Rollout.Finding)
+	fit(&d.Rollout.Restart.Finding)
 	for i := range d.Rollout.Install {
 		fit(&d.Rollout.Install[i].Finding)
 	}

@@ -19,11 +19,14 @@ type Rule struct {
 	Faults func(p Package) []string
 }
 
+// gate says whether etcd can spare a voter. Every core may ask it.
+const gate = "pkg/decide/gate"
+
 var (
 	// cores decide; vocabulary is what they decide about and in which words.
 	cores      = []string{"pkg/decide/membership", "pkg/decide/hook", "pkg/decide/guard", "pkg/decide/rollout", "pkg/decide/defrag", "pkg/decide/certificates", "pkg/decide/backup", "pkg/decide/restore", "pkg/decide/internal/leader"}
 	vocabulary = []string{"pkg/decide/facts", "pkg/decide/reason"}
-	pure       = slices.Concat(cores, vocabulary)
+	pure       = slices.Concat(cores, vocabulary, []string{gate})
 
 	// observers turn what is outside into a Snapshot. deciders ask the cores: those that act on a decision, and those that
 	// put it into words. Those about backups, restores, full databases and versions are asked on hosts, where there is no Snapshot.
@@ -49,11 +52,11 @@ var rules = []Rule{
 		Faults:  imports(func(_, to string) bool { return !isStandard(to) }),
 	},
 	{
-		Name:    "cores import only the standard library, pkg/decide/facts and pkg/decide/reason",
+		Name:    "cores import only the standard library, pkg/decide/facts, reason and gate",
 		Why:     "a decision is a function of the snapshot; only then can small worlds be enumerated to the end",
-		Applies: production(within(cores...)),
+		Applies: production(within(append([]string{gate}, cores...)...)),
 		Faults: imports(func(_, to string) bool {
-			return !isStandard(to) && !slices.Contains(vocabulary, ours(to))
+			return !isStandard(to) && !slices.Contains(vocabulary, ours(to)) && ours(to) != gate
 		}),
 	},
 	{

@@ -4,11 +4,9 @@ import (
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
-
-// sparesOne is the smallest number of voters of which one can be spared.
-const sparesOne = 3
 
 // Step is what happens next for a member.
 type Step string
@@ -30,6 +28,8 @@ type Decision struct {
 	MoveLeaderTo facts.MemberID
 	// Hold is the node for which drains are held back. It becomes Snapshot.PlannedDefragmentation for the guard's decision.
 	Hold facts.NodeName
+	// Permit is the gate's, for Defragment.
+	Permit gate.Permit `json:"-"`
 	reason.Finding
 }
 
@@ -43,7 +43,7 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 		return wait(reason.Finding{Reason: reason.MemberListUnknown})
 	case v.Contradiction != "":
 		return wait(reason.Finding{Reason: reason.FactsContradict, Subject: v.Contradiction})
-	case v.Voters < sparesOne:
+	case !gate.SparesOne(v.Voters):
 		return wait(reason.Finding{Reason: reason.DefragmentedAtStart})
 	}
 	if m := v.Member(v.Defragmenting); m != nil {
@@ -64,17 +64,10 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 	if !v.MayDefragment.Holds() {
 		return wait(reason.Finding{Reason: reason.DefragmentationOff, Subject: m.Label()})
 	}
-	if hold := v.HoldOn(m.NodeName); hold != nil {
-		return wait(reason.Finding{Reason: reason.DefragmentationHeld, Subject: m.Label(), Other: hold.Label()})
-	}
-	to := successor(v, m)
-	if hold := v.HoldOn(to.NodeName); hold != nil && m.ID == v.Leader {
-		return wait(reason.Finding{Reason: reason.DefragmentationHeld, Subject: m.Label(), Other: hold.Label()})
-	}
-	for _, voter := range v.SortedMembers {
-		if !voter.Learner && !v.StaysUp(voter) {
-			return wait(reason.Finding{Reason: reason.DefragmentationWaitsForVoter, Subject: m.Label(), Other: voter.Label()})
-		}
+	permit, no := gate.Ask(v, gate.Defragmentation, m)
+	// The other decisions say better what is under way.
+	if !permit.Granted() && (no.Reason != reason.DefragmentationWaits || busy.Reason == "") {
+		return wait(no)
 	}
 	if m.Disk.Unreadable {
 		return wait(reason.Finding{Reason: reason.DefragmentationWaitsForHost, Subject: m.Label()})
@@ -88,12 +81,20 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 	if v.Leader == 0 {
 		return wait(reason.Finding{Reason: reason.DefragmentationWaitsForLeader, Subject: m.Label()})
 	}
-	d := Decision{Step: Defragment, Member: m.ID, Hold: m.NodeName, Finding: reason.Finding{Reason: reason.Defragmenting, Subject: m.Label()}}
+	d := Decision{Hold: m.NodeName, Member: m.ID, Finding: reason.Finding{Subject: m.Label()}}
+	var to *facts.HostedMember
+	if m.ID == v.Leader {
+		if to, no = successor(v, m); to == nil {
+			return wait(no)
+		}
+	}
 	switch {
 	case !v.BudgetClosed():
 		d.Step, d.Reason = CloseBudget, reason.DefragmentationWaitsForBudget
-	case m.ID == v.Leader:
+	case to != nil:
 		d.Step, d.Reason, d.MoveLeaderTo, d.Other = MoveLeader, reason.LeaderHandsOver, to.ID, to.Label()
+	default:
+		d.Step, d.Reason, d.Permit = Defragment, reason.Defragmenting, permit
 	}
 	return d
 }
@@ -119,13 +120,14 @@ func next(v *facts.View, eligible func(*facts.HostedMember) bool) *facts.HostedM
 	return leader
 }
 
-// successor returns the first other voter by name, one with a slow disk last (rule R18.5). All are healthy, and stay.
-// It returns one on a held node only if all others are held (rule R20.2).
-func successor(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
-	others := slices.DeleteFunc(slices.Clone(v.SortedMembers), func(m *facts.HostedMember) bool { return m == leader || m.Learner })
-	free := slices.DeleteFunc(slices.Clone(others), func(m *facts.HostedMember) bool { return v.HoldOn(m.NodeName) != nil })
-	if len(free) == 0 {
-		return others[0]
+// successor returns the gate's first choice whose node is not held (rule R20.2), or why there is none.
+func successor(v *facts.View, leader *facts.HostedMember) (*facts.HostedMember, reason.Finding) {
+	fit := gate.Successors(v, leader)
+	if len(fit) == 0 {
+		return nil, reason.Finding{Reason: reason.DefragmentationWaits, Subject: leader.Label(), Other: "no other voter is known to reach all voters"}
 	}
-	return free[max(0, slices.IndexFunc(free, func(m *facts.HostedMember) bool { return !m.Syncs.Slow().Holds() }))]
+	if i := slices.IndexFunc(fit, func(m *facts.HostedMember) bool { return v.HoldOn(m.NodeName) == nil }); i >= 0 {
+		return fit[i], reason.Finding{}
+	}
+	return nil, reason.Finding{Reason: reason.DefragmentationHeld, Subject: leader.Label(), Other: v.HoldOn(fit[0].NodeName).Label()}
 }

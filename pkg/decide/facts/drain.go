@@ -1,6 +1,9 @@
 package facts
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // CordonedBeside returns the cordoned control-plane Node because of which the Machine API does not begin to drain the Node of
 // a Machine, or "" when there is none: it drains one of the control plane at a time, and takes a cordoned one for that
@@ -29,3 +32,6 @@ func (v *View) StaysUp(m *HostedMember) bool {
 func (v *View) Guarded(node NodeName) bool {
 	return v.GuardList.Holds() && slices.ContainsFunc(v.SortedGuards, func(g *Guard) bool { return g.Node == node && g.Ready && !g.Deleting })
 }
+
+// Planned returns the node whose voter the operator itself is about to take away, or has taken away (rules R8.2, R18.1).
+func (s *Snapshot) Planned() NodeName { return cmp.Or(s.PlannedInstall, s.PlannedDefragmentation) }

@@ -32,6 +32,14 @@ type Snapshot struct {
 	Members []Member
 	// Leader is the member that a quorum of voters named as leader in their status; 0 when unknown.
 	Leader MemberID
+	// Links say which member reaches which (rule R21.2). LinksAsked is true if the observer has asked for all of them, so
+	// that one without an entry is unknown. A must-gather has only those that the operator reported as broken.
+	Links      []Link `json:",omitempty"`
+	LinksAsked bool   `json:",omitempty"`
+	// OpenCalls are the calls to etcd that operators have recorded and not ruled out (rule R10.6). OpenCallsUnknown is
+	// true if that record could not be read.
+	OpenCalls        []OpenCall `json:",omitempty"`
+	OpenCallsUnknown bool       `json:",omitempty"`
 	// LeaderMoveList is true when LeaderMoves is the operator's whole record (rule R18.5).
 	LeaderMoveList Fact         `json:",omitzero"`
 	LeaderMoves    []LeaderMove `json:",omitempty"`
@@ -152,6 +160,8 @@ type Member struct {
 	MovedTo netip.Addr `json:",omitzero"`
 	// Unreachable: it has moved, and has peers. It may still answer, over connections that it has opened itself.
 	Unreachable bool `json:",omitempty"`
+	// OldAddress: its client URL has an address that the Node of its name no longer has, so it must restart (rule R5.5).
+	OldAddress bool `json:",omitempty"`
 	// Started: the member has published client URLs.
 	Started bool
 	// Learner: the member does not vote, as far as the list says.
@@ -254,6 +264,8 @@ type Node struct {
 	Present Fact
 	// ControlPlane: it has a master, control-plane or arbiter role label.
 	ControlPlane bool
+	// Arbiter: it has the arbiter role label.
+	Arbiter bool `json:",omitempty"`
 	// Ready is the Ready condition; a condition of status Unknown (its kubelet is silent) is False.
 	Ready Fact
 	// Cordoned: spec.unschedulable.
@@ -309,6 +321,9 @@ type NodeStatus struct {
 	// ManifestHeldUntil is set while the node's etcd pod has been gone for too short a time to reinstall its manifest
 	// (rule R13.4, from the operator's own record).
 	ManifestHeldUntil time.Time `json:",omitzero"`
+	// RestartTried: the installer pod that restarts etcd at the Node's present address has succeeded, or has failed a moment
+	// ago (rule R5.5).
+	RestartTried bool `json:",omitempty"`
 }
 
 // InFlight reports whether the node may be on its way to another revision: an install was begun, or is not known not to go on.

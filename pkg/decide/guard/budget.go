@@ -1,12 +1,12 @@
 package guard
 
 import (
+	"slices"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
-
-// sparesOne is the smallest number of voters of which one can be spared: of two neither can.
-const sparesOne = 3
 
 // judgeBudget decides minAvailable (rule R7.2) and says what drains wait for (rule R7.7). Raising is always safe;
 // lowering needs every fact (rule R7.5).
@@ -21,8 +21,8 @@ func (p *draft) judgeBudget(d *Decision) {
 		d.Holds = []reason.Finding{d.Finding}
 		return
 	}
-	wanted := p.minAvailable()
-	if p.planned() != "" || p.plannedRemake != "" {
+	wanted := p.minAvailable(len(p.needed) > 0)
+	if p.Planned() != "" || p.plannedRemake != "" {
 		wanted = max(wanted, p.guardsToCome()+1)
 	}
 	if !certain && p.Budget.Present.Holds() && wanted < p.Budget.MinAvailable {
@@ -45,16 +45,9 @@ func (p *draft) judgeBudget(d *Decision) {
 	}
 }
 
-// planned is the node whose voter the operator itself is about to take away, or has taken away (rules R8.2, R18.1).
-func (p *draft) planned() facts.NodeName {
-	if p.PlannedInstall != "" {
-		return p.PlannedInstall
-	}
-	return p.PlannedDefragmentation
-}
-
-// minAvailable keeps invariant I10: whichever guards are evicted, those that stay belong to a quorum of healthy voters.
-func (p *draft) minAvailable() int {
+// minAvailable keeps invariant I10: whichever guards are evicted, those that stay belong to a quorum of healthy voters. A budget
+// cannot tell guards apart, so keepAll is for a cluster in which the gate cannot spare one of them.
+func (p *draft) minAvailable(keepAll bool) int {
 	if p.Topology == facts.DualReplica && p.ExternalEtcd.Holds() {
 		return max(p.controlPlaneNodes()-1, 0)
 	}
@@ -62,11 +55,24 @@ func (p *draft) minAvailable() int {
 	if p.Desired.Known() {
 		machines = min(machines, max(p.Voters, p.Desired.Replicas+1))
 	}
-	needed := max(machines-1, facts.Quorum(p.Voters))
-	if p.surplusIsLeaving() {
+	needed := max(machines-1, 1)
+	if keepAll || p.surplusIsLeaving() {
 		needed = max(needed, p.Voters)
 	}
 	return needed + len(p.guardsWithoutVote())
+}
+
+// neededVoters returns the gate's objections to the eviction of each voter's guard, each objection once.
+func (p *draft) neededVoters() (objections []reason.Finding) {
+	for _, m := range p.SortedMembers {
+		if m.Learner {
+			continue
+		}
+		if permit, no := gate.Ask(p.View, gate.Budget, m); !permit.Granted() && !slices.Contains(objections, no) {
+			objections = append(objections, no)
+		}
+	}
+	return objections
 }
 
 // guardsToCome counts the guards that there are, and those that this same decision creates. These become Ready during the
@@ -209,9 +215,7 @@ func (p *draft) whyDrainsWait(minAvailable int) []reason.Finding {
 			hold(p.missingGuard(n))
 		}
 	}
-	if p.Voters-1 < facts.Quorum(p.Voters) {
-		hold(reason.Finding{Reason: reason.DrainsWaitForMoreVoters, Have: p.Voters, Need: sparesOne})
-	}
+	holds = append(holds, p.needed...)
 	if len(holds) == 0 {
 		hold(reason.Finding{Reason: reason.DrainsWaitForBudget, Have: p.readyGuards(), Need: minAvailable})
 	}

@@ -21,6 +21,7 @@ func DecideView(v *facts.View) Decision {
 		return p.withoutGuards()
 	}
 	p.readNodes()
+	p.needed = p.neededVoters()
 	d := Decision{Pods: p.judgePods()}
 	p.judgeBudget(&d)
 	return d
@@ -32,6 +33,9 @@ type draft struct {
 	nodes []guardedNode
 	// plannedRemake is the node whose guard is made anew next; drains are held back meanwhile (rule R7.4).
 	plannedRemake facts.NodeName
+	// needed are the gate's objections to evictions. released: this decision already lets one drain pass beside them.
+	needed   []reason.Finding
+	released bool
 }
 
 // guardedNode is a node that has a guard, or hosts a member.

@@ -2,6 +2,7 @@ package guard
 
 import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -46,5 +47,7 @@ type Pod struct {
 	Action PodAction
 	// Refused is the action that the Finding refuses, if any.
 	Refused PodAction
+	// Permit is the gate's, for deleting the running guard of a voter.
+	Permit gate.Permit `json:"-"`
 	reason.Finding
 }

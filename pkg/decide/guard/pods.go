@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -101,7 +102,9 @@ func (p *draft) judgeVoterGuard(n *guardedNode) Pod {
 	lost := n.voter.Health == facts.Unhealthy && n.voter.UnhealthyFor >= lostVoteAfter
 	switch {
 	case n.cordoned() && lost:
-		return p.judgeLostVote(n)
+		return p.letDrainPass(n, reason.GuardOfLostVote)
+	case n.cordoned() && p.onlyGateHolds(n):
+		return p.letDrainPass(n, reason.GuardOfSpareVoter)
 	case !finished(n.guard) && !n.guard.Outdated:
 		return kept(reason.GuardInPlace)
 	case n.cordoned():
@@ -120,45 +123,49 @@ func finished(guard *facts.Guard) bool {
 	return guard.Phase != facts.PodPending && guard.Phase != facts.PodRunning
 }
 
-// judgeLostVote: deleting the guard lets the drain of its node pass, so the other votes must be a quorum that drains cannot
-// touch; the operator's own probe may have failed alone (invariant I10).
-func (p *draft) judgeLostVote(n *guardedNode) Pod {
-	others := 0
-	for i := range p.nodes {
-		other := &p.nodes[i]
-		if other != n && other.name != p.planned() && other.voter != nil && other.voter.IsHealthy() && other.guard != nil && other.guard.Ready && !other.guard.Deleting {
-			others++
-		}
+// onlyGateHolds reports whether the budget would let a node be drained, were it not closed for the sake of another voter
+// that the gate cannot spare. The API server must have seen that budget, so that no other drain passes at the same time.
+func (p *draft) onlyGateHolds(n *guardedNode) bool {
+	others := p.readyGuards()
+	if n.guard.Ready {
+		others--
 	}
-	if need := facts.Quorum(p.Voters); others < need {
-		return Pod{Action: PodKeep, Refused: PodDelete, Finding: reason.Finding{Reason: reason.WaitingForOtherVoters, Have: others, Need: need}}
+	return len(p.needed) > 0 && gate.SparesOne(p.Voters) && n.voter.IsHealthy() && !finished(n.guard) &&
+		!p.released && p.Planned() == "" && p.plannedRemake == "" && others >= p.minAvailable(false) &&
+		p.Budget.Observed && p.Budget.DisruptionsAllowed == 0 && p.Budget.MinAvailable >= p.minAvailable(true)
+}
+
+// letDrainPass deletes the guard of a voter on a cordoned node, if the gate permits that node's drain (rule R7.4).
+func (p *draft) letDrainPass(n *guardedNode, why reason.Reason) Pod {
+	permit, no := gate.Ask(p.View, gate.Drain, n.voter)
+	if !permit.Granted() {
+		return Pod{Action: PodKeep, Refused: PodDelete, Finding: no}
 	}
-	return deleted(reason.GuardOfLostVote)
+	p.released = true
+	return Pod{Action: PodDelete, Permit: permit, Finding: reason.Finding{Reason: why}}
 }
 
 // judgeRemake decides whether a guard may be replaced now (rule R7.4). While a guard is away, its node could be drained unnoticed.
 // So guards are replaced one at a time, never during an install, and only once no drain can begin. A Ready guard is replaced only
-// while the others are Ready. The other voters must be a quorum, if the topology can spare a voter at all.
+// while the others are Ready.
 func (p *draft) judgeRemake(n *guardedNode, pod Pod) Pod {
 	verdict := notRemade(reason.GuardRemakeWaits)
-	healthy, possible := p.votesBeside(n)
-	need := facts.Quorum(p.Voters)
-	if p.Topology == facts.DualReplica || p.UnsafeNonHA {
-		need = 0
-	}
 	switch other, away := p.missesGuard(n); {
-	case p.plannedRemake != "" || p.planned() != "":
-		verdict.Other = string(p.planned())
+	case p.plannedRemake != "" || p.Planned() != "":
+		verdict.Other = string(p.Planned())
 	case away:
 		verdict.Other = string(other)
+	case p.released:
 	default:
-		if possible >= need {
+		permit, no := gate.Ask(p.View, gate.NewGuard, n.voter)
+		if permit.Granted() || p.mayBeRefusedInError(n, no) {
 			p.plannedRemake = n.name
 		}
 		switch {
-		case healthy < need:
-			verdict.Reason, verdict.Have, verdict.Need = reason.WaitingForOtherVoters, healthy, need
+		case !permit.Granted():
+			verdict.Finding = no
 		case p.BudgetClosed():
+			pod.Permit = permit
 			return pod
 		}
 	}
@@ -168,22 +175,17 @@ func (p *draft) judgeRemake(n *guardedNode, pod Pod) Pod {
 	return verdict
 }
 
-// votesBeside counts the voters on other nodes that are healthy, and those that may be: what is not known lets no drain pass
-// that would otherwise wait (invariant I4).
-func (p *draft) votesBeside(n *guardedNode) (healthy, possible int) {
+// mayBeRefusedInError reports whether the gate might permit a new guard if more were known. The budget closes for it then: what
+// is not known lets no drain pass that would otherwise wait (invariant I4).
+func (p *draft) mayBeRefusedInError(n *guardedNode, no reason.Finding) bool {
+	possible := 0
 	for i := range p.nodes {
-		m := p.nodes[i].voter
-		if &p.nodes[i] == n || m == nil {
-			continue
-		}
-		if m.IsHealthy() {
-			healthy++
-		}
-		if m.CountsAs() != facts.Unhealthy {
+		if m := p.nodes[i].voter; m != nil && m != n.voter && m.CountsAs() != facts.Unhealthy {
 			possible++
 		}
 	}
-	return healthy, possible
+	return no.Reason == reason.WaitingForOtherVoters && possible >= no.Need ||
+		no.Reason == reason.PeerLinkUnknown || no.Reason == reason.OpenCallsUnknown
 }
 
 // missesGuard returns another voter's node whose guard is away, or not Ready while that of n is.

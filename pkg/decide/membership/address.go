@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -43,16 +44,18 @@ func movedNode(v *facts.View, m *facts.HostedMember) *facts.Node {
 	return node
 }
 
-// RestartWaits reports whether a node must not get its new certificates yet, because they restart a voter that still
-// serves at its old address (rule R5.5). Such voters restart one at a time, and only while all voters are healthy.
+// RestartWaits reports whether a voter that still serves at its old address must not be restarted yet (rule R5.5).
+//
+// Deprecated: rollout.Decision.Restart says which member restarts, and has the gate's Permit.
 func RestartWaits(v *facts.View, node facts.NodeName) bool {
-	ahead := v.HealthyVoters < v.Voters
+	ahead := false
 	for _, m := range v.SortedMembers {
 		if m.Learner || !m.IsHealthy() || movedNode(v, m) == nil {
 			continue
 		}
 		if m.Name == string(node) {
-			return ahead
+			permit, _ := gate.AskNode(v, gate.NewAddress, node)
+			return ahead || !permit.Granted()
 		}
 		ahead = true
 	}

@@ -113,7 +113,8 @@ var scalingCases = []testCase{
 		name: "S6 a voter stays while etcd-endpoints still names one that was removed",
 		world: edits(world.Voter(d, e), world.MemberGone(a), world.NodeGone(a), world.MachineGone(a), world.Deleting(b),
 			endpoints(a, b, c, e)),
-		want: waits(b, reason.WaitingForEndpoints),
+		want:  waits(b, reason.WaitingForEndpoints),
+		moves: c,
 	},
 	{
 		name: "S6 of the live voters b, c and d none is removed while three are desired, whatever etcd-endpoints lists",

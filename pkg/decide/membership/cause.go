@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -44,7 +45,7 @@ func Cause(v *facts.View, node *facts.Node) reason.Finding {
 	return reason.Finding{Reason: why, Subject: string(node.Name), Other: node.Etcd.CauseMessage}
 }
 
-// WithCause corrects a finding about a member that is down, if its host says why or has moved. The usual remedies assume that the host may be
+// WithCause corrects a finding about a member that is down, if its host says why, has moved or has a broken link. The usual remedies assume that the host may be
 // lost, and advise deleting its Machine.
 func WithCause(v *facts.View, f reason.Finding) reason.Finding {
 	down := f.Subject
@@ -57,7 +58,8 @@ func WithCause(v *facts.View, f reason.Finding) reason.Finding {
 		return f
 	}
 	i := slices.IndexFunc(v.SortedMembers, func(m *facts.HostedMember) bool {
-		return m.Label() == down && (m.Node != nil && m.Node.Etcd.Cause != "" || movedNode(v, m) != nil)
+		_, cut := v.BrokenLinkOf(m.ID)
+		return m.Label() == down && (m.Node != nil && m.Node.Etcd.Cause != "" || movedNode(v, m) != nil || cut)
 	})
 	if i < 0 {
 		return f
@@ -66,6 +68,9 @@ func WithCause(v *facts.View, f reason.Finding) reason.Finding {
 	cause := Cause(v, m.Node)
 	if cause.Reason == "" && movedNode(v, m) != nil && !m.Leaves() {
 		cause = addressChanged(m)
+	}
+	if link, cut := v.BrokenLinkOf(m.ID); cause.Reason == "" && cut {
+		cause = gate.AboutLink(v, link)
 	}
 	switch {
 	case cause.Reason == "":

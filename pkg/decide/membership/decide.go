@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -52,6 +53,7 @@ type candidate struct {
 	peerURL string
 	member  *facts.HostedMember
 	order   removalOrder
+	permit  gate.Permit
 }
 
 // condition returns the objection that a member gives to a change, or the zero Finding when it gives none.
@@ -87,6 +89,10 @@ func (p *draft) decide() Decision {
 	d := p.choose()
 	p.warnOfEvenVoters(&d)
 	d.Endpoints = p.plan
+	if d.Action == Wait && p.next != nil && d.Member == p.next.ID && d.Reason == reason.WaitingForEndpoints {
+		// The transfer needs a pass of its own, and this one only waits.
+		d.MoveLeaderTo = p.nextLeader(p.next)
+	}
 	return d
 }
 
@@ -111,7 +117,7 @@ func (p *draft) choose() Decision {
 	}
 	d := Decision{Action: chosen.Action, Target: chosen.Target, PeerURL: chosen.peerURL, Finding: chosen.Finding, Refused: p.sortedRefusals()}
 	if chosen.Action == RemoveMember {
-		d.MoveLeaderTo = p.nextLeader(chosen.member)
+		d.Permit, d.MoveLeaderTo = chosen.permit, p.nextLeader(chosen.member)
 	}
 	return d
 }

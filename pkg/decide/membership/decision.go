@@ -2,6 +2,7 @@ package membership
 
 import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -32,8 +33,10 @@ type Decision struct {
 	// PeerURL is the peer URL to add or to set, for AddLearner and UpdatePeerURL.
 	PeerURL string
 	// MoveLeaderTo is the voter that leadership is to be moved to before the removal (rule R6.7); 0 when the subject
-	// does not lead, or nobody qualifies.
+	// does not lead, or nobody qualifies. It is also set while the removal waits for ConfigMap etcd-endpoints alone.
 	MoveLeaderTo facts.MemberID
+	// Permit is the gate's, for RemoveMember.
+	Permit gate.Permit `json:"-"`
 	// Finding carries the rule, the Reason, and the message: why this is done, or what is waited for.
 	reason.Finding
 	// Refused are the alternatives that were considered and not taken, removals first, then promotions, then adds, each

@@ -2,10 +2,12 @@ package membership
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 )
 
 // removalOrder is what rule R6.6 compares: dead first, then the one whose failure domain keeps a voter that stays, then
@@ -73,21 +75,19 @@ func failureDomain(machine *facts.Machine) string {
 	return suffix
 }
 
-// nextLeader returns the voter that takes over leadership from subject (rule R6.7): the first by name that is healthy
-// and whose Machine stays, one with a slow disk last (rule R18.5). 0 when the subject does not lead or nobody qualifies;
-// then etcd elects a leader by itself.
+// nextLeader returns the voter that takes over leadership from subject (rule R6.7): the gate's first choice whose Machine
+// stays. 0 when the subject does not lead or nobody qualifies; then etcd elects a leader by itself. Beside a broken link
+// an election could leave a voter out, so a voter whose Machine is deleting qualifies too.
 func (p *draft) nextLeader(subject *facts.HostedMember) facts.MemberID {
 	if p.Leader == 0 || p.Leader != subject.ID {
 		return 0
 	}
-	var slow facts.MemberID
-	for _, m := range p.SortedMembers {
-		if m != subject && !m.Learner && m.IsHealthy() && m.Resolved() && !m.Leaves() {
-			if !m.Syncs.Slow().Holds() {
-				return m.ID
-			}
-			slow = cmp.Or(slow, m.ID)
-		}
+	fit := gate.Successors(p.View, subject)
+	if i := slices.IndexFunc(fit, func(m *facts.HostedMember) bool { return m.Resolved() && !m.Leaves() }); i >= 0 {
+		return fit[i].ID
 	}
-	return slow
+	if len(fit) > 0 && !gate.AnyCanLead(p.View, subject) {
+		return fit[0].ID
+	}
+	return 0
 }

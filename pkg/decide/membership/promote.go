@@ -2,6 +2,7 @@ package membership
 
 import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -39,6 +40,7 @@ func (p *draft) judgePromotion(m *facts.HostedMember) reason.Finding {
 		unresolved,
 		p.learnerMachineStays,
 		p.learnerNodeStays,
+		p.learnerIsLinked,
 		p.learnerCaughtUp,
 	)
 }
@@ -106,7 +108,7 @@ func (p *draft) learnerNodeStays(m *facts.HostedMember) reason.Finding {
 		return reason.Finding{Reason: reason.WaitingForGuard, Subject: m.Label(), Other: string(m.NodeName)}
 	}
 	// An install on a node without a voter asked nobody (rule R8.2).
-	if p.installInFlight(m.NodeName) {
+	if p.MayBeInstalling(m.NodeName) {
 		return reason.Finding{Reason: reason.WaitingForInstall, Subject: m.Label(), Other: string(m.NodeName)}
 	}
 	return reason.Finding{}
@@ -142,6 +144,8 @@ func nodeStays(node *facts.Node) reason.Finding {
 	}
 	return reason.Finding{}
 }
+
+func (p *draft) learnerIsLinked(m *facts.HostedMember) reason.Finding { return gate.MayVote(p.View, m) }
 
 // learnerCaughtUp compares with the highest voter. A member whose status was not read has no index, and then nobody is
 // promoted.

@@ -1,9 +1,11 @@
 package membership
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -29,9 +31,9 @@ func (p *draft) considerRemovals() {
 			p.considerBootstrap(m)
 		case !m.Resolved():
 			p.refuseAndWarn(m, unresolved(m))
-		case hasLostData(m):
+		case m.HasLostData():
 			p.considerBroken(m)
-		case m.State == facts.OwnerNone && !p.isOrphan(m):
+		case m.State == facts.OwnerNone && !p.IsOrphan(m):
 			p.explainNotOrphan(m)
 		case m.State == facts.OwnerNone:
 			p.considerOrphan(m)
@@ -39,12 +41,12 @@ func (p *draft) considerRemovals() {
 			p.explainStaying(m)
 		case m.Learner:
 			// At once: it will never vote (rules R5.2, R6.5).
-			p.removeIf(m, reason.RemovingLearnerOfDeletingMachine, p.removalsMayBegin, p.quorumAgrees)
+			p.removeIf(m, reason.RemovingLearnerOfDeletingMachine, p.removalsMayBegin)
 		case m.IsHealthy():
 			p.considerReplaced(m)
 		default:
 			// Rule R6.1. It asks for no replacement, which could not join beside a dead voter (L2).
-			p.removeIf(m, reason.RemovingDeadMember, p.removalsMayBegin, mustBeUnhealthy, mustHaveSecondWitness, p.mustBeDeadLongEnough, p.quorumAgrees)
+			p.removeIf(m, reason.RemovingDeadMember, p.removalsMayBegin, mustBeUnhealthy, mustHaveSecondWitness, p.mustBeDeadLongEnough)
 		}
 	}
 }
@@ -53,25 +55,27 @@ func (p *draft) considerRemovals() {
 func (p *draft) considerOrphan(m *facts.HostedMember) {
 	switch {
 	case m.Learner:
-		p.removeIf(m, reason.RemovingOrphanLearner, p.removalsMayBegin, mustBeUnclaimedLearner, p.mustBeOrphanByNodesAlone, p.quorumAgrees)
+		p.removeIf(m, reason.RemovingOrphanLearner, p.removalsMayBegin, mustBeUnclaimedLearner, p.mustBeOrphanByNodesAlone)
 	case m.IsHealthy():
 		p.refuseAndWarn(m, about(m, reason.HealthyOrphanVoter))
 	default:
-		p.removeIf(m, reason.RemovingOrphanVoter, p.removalsMayBegin, mustBeUnhealthy, mustBeDeadOrphan, p.mustBeOrphanByNodesAlone, p.quorumAgrees)
+		p.removeIf(m, reason.RemovingOrphanVoter, p.removalsMayBegin, mustBeUnhealthy, mustBeDeadOrphan, p.mustBeOrphanByNodesAlone)
 	}
 }
 
 // considerBootstrap judges the member that the installer began with. It has neither Machine nor Node by its nature (rule R15.2).
 func (p *draft) considerBootstrap(m *facts.HostedMember) {
-	p.removeIf(m, reason.RemovingBootstrapMember, p.installerIsDone, p.nodesHaveVoters, mustHaveKnownHealth, p.quorumAgrees)
+	permit, no := gate.Ask(p.View, gate.Removal, m)
+	p.removeUnless(m, cmp.Or(p.installerIsDone(m), no, mustHaveKnownHealth(m)), permit, reason.RemovingBootstrapMember)
 }
 
-// removeIf allows a removal if every condition holds. Otherwise it refuses it with the first objection.
+// removeIf allows a removal if every condition holds and the gate permits it. Otherwise it refuses it with the first objection.
 func (p *draft) removeIf(m *facts.HostedMember, why reason.Reason, conditions ...condition) {
-	p.removeUnless(m, firstObjection(m, conditions...), why)
+	permit, no := gate.Ask(p.View, gate.Removal, m)
+	p.removeUnless(m, cmp.Or(firstObjection(m, conditions...), no), permit, why)
 }
 
-func (p *draft) removeUnless(m *facts.HostedMember, no reason.Finding, why reason.Reason) {
+func (p *draft) removeUnless(m *facts.HostedMember, no reason.Finding, permit gate.Permit, why reason.Reason) {
 	t := targetOf(m)
 	if no.Reason != "" {
 		p.refuse(RemoveMember, t, no)
@@ -79,7 +83,7 @@ func (p *draft) removeUnless(m *facts.HostedMember, no reason.Finding, why reaso
 	}
 	finding := about(m, why)
 	finding.Other = string(t.Machine)
-	p.allow(candidate{Action: RemoveMember, Target: t, Finding: finding, member: m, order: p.orderOf(m)})
+	p.allow(candidate{Action: RemoveMember, Target: t, Finding: finding, member: m, order: p.orderOf(m), permit: permit})
 }
 
 // refuseAndWarn is for members that a person has to see to.
@@ -106,27 +110,6 @@ func (p *draft) explainStaying(m *facts.HostedMember) {
 		return
 	}
 	p.refuse(RemoveMember, targetOf(m), reason.Finding{Reason: reason.MachineNotDeleting, Subject: m.Label(), Other: string(m.Machine.Name)})
-}
-
-// isOrphan: no Machine, and no Node of any label, has one of the member's addresses or its name, as live reads confirmed.
-func (p *draft) isOrphan(m *facts.HostedMember) bool {
-	if !m.AddressClaimed.Fails() || p.nodeHasAddressOf(m) {
-		return false
-	}
-	if m.Learner || m.Name == "" {
-		return true
-	}
-	named := p.Node(facts.NodeName(m.Name))
-	return named != nil && named.Present.Fails()
-}
-
-func (p *draft) nodeHasAddressOf(m *facts.HostedMember) bool {
-	for _, node := range p.SortedNodes {
-		if node.Present.Holds() && facts.Share(node.Addresses, m.PeerAddresses) {
-			return true
-		}
-	}
-	return false
 }
 
 // explainNotOrphan says what an unhealthy voter without a Machine waits for (rule R6.10).
@@ -160,18 +143,6 @@ func (p *draft) removalsMayBegin(m *facts.HostedMember) reason.Finding {
 func (p *draft) installerIsDone(m *facts.HostedMember) reason.Finding {
 	if !p.BootstrapComplete.Holds() {
 		return about(m, reason.WaitingForBootstrap)
-	}
-	return reason.Finding{}
-}
-
-// nodesHaveVoters: the cluster can go on without the bootstrap member (rule R15.2).
-func (p *draft) nodesHaveVoters(m *facts.HostedMember) reason.Finding {
-	healthy, need := p.VotersOnNodes()
-	switch {
-	case need == 0:
-		return about(m, reason.DesiredReplicasUnknown)
-	case healthy < need:
-		return reason.Finding{Reason: reason.WaitingForVotersOnNodes, Subject: m.Label(), Have: healthy, Need: need}
 	}
 	return reason.Finding{}
 }
@@ -237,16 +208,6 @@ func (p *draft) mustBeOrphanByNodesAlone(m *facts.HostedMember) reason.Finding {
 func lasts(m *facts.HostedMember, lasted, must time.Duration, why reason.Reason) reason.Finding {
 	if lasted < must {
 		return reason.Finding{Reason: why, Subject: m.Label(), Need: int(must / time.Second)}
-	}
-	return reason.Finding{}
-}
-
-// quorumAgrees keeps invariants I1 and I5 for a member that is down or a learner: without a healthy quorum the removal could
-// not be agreed on, and with one, a quorum of what remains is healthy too. It is asked for learners as well, since a member
-// may be listed as learner and vote all the same (etcd issue 19557).
-func (p *draft) quorumAgrees(m *facts.HostedMember) reason.Finding {
-	if p.HealthyVoters < facts.Quorum(p.Voters) {
-		return reason.Finding{Reason: reason.NoHealthyQuorum, Subject: m.Label(), Have: p.HealthyVoters, Need: facts.Quorum(p.Voters)}
 	}
 	return reason.Finding{}
 }

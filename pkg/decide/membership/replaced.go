@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -16,16 +17,18 @@ const apiServerEndpoints = 2
 // voters are as many as desired, all healthy, and known to all their clients. Nothing else holds it (L1).
 // ConfigMap etcd-endpoints is asked last, since it follows what was found before (rule R13.9).
 func (p *draft) considerReplaced(m *facts.HostedMember) {
-	no := firstObjection(m, p.removalsMayBegin, p.noStrayAlarm, p.stayingVotersHealthy, p.replacementVotes, p.remainingVotersHealthy)
-	if no.Reason == "" {
-		no = firstObjection(m, p.noInstallInFlight, p.apiServersKnowTheRest)
+	permit, no := gate.Ask(p.View, gate.Removal, m)
+	no = cmp.Or(p.removalsMayBegin(m), p.noStrayAlarm(m), no)
+	if no.Reason == "" || slices.Contains(passing, no.Reason) {
+		no = cmp.Or(no, p.apiServersKnowTheRest(m))
 		p.planEndpoints(m, no.Reason == "")
-		if no.Reason == "" {
-			no = p.endpointsAgree(m)
-		}
+		no = cmp.Or(no, p.endpointsAgree(m))
 	}
-	p.removeUnless(m, no, reason.RemovingReplacedMember)
+	p.removeUnless(m, no, permit, reason.RemovingReplacedMember)
 }
+
+// passing are the gate's objections after which a replaced voter is still removed soon.
+var passing = []reason.Reason{reason.RevisionUnknown, reason.VoterNodeUnknown, reason.WaitingForInstall, reason.WaitingForDefragmentation}
 
 // planEndpoints decides whether ConfigMap etcd-endpoints drops voter m before m is removed. Each change of it restarts the API
 // servers. If m can be removed now, it is dropped; of several such voters, the first to be removed (rule R6.6). If m will be
@@ -44,62 +47,6 @@ func (p *draft) endpointsLackOne() bool {
 	return len(p.Endpoints) > 0 && slices.ContainsFunc(p.SortedMembers, func(m *facts.HostedMember) bool {
 		return !m.Learner && p.EndpointsNameVoters(m.ID).Holds()
 	})
-}
-
-// stayingVotersHealthy is asked before a replacement is. While a voter that stays is not healthy, nobody becomes
-// a voter beside it (rules R5.1 and R5.2), so a person has to see to that one first.
-func (p *draft) stayingVotersHealthy(m *facts.HostedMember) reason.Finding {
-	for _, other := range p.SortedMembers {
-		if !other.Learner && !other.IsHealthy() && !other.Leaves() {
-			return waitsForVoter(m, other)
-		}
-	}
-	return reason.Finding{}
-}
-
-// replacementVotes keeps rule R6.3: learners never count as replacements. Together with remainingVotersHealthy, at least
-// the desired number of healthy voters remains (invariant I1).
-func (p *draft) replacementVotes(m *facts.HostedMember) reason.Finding {
-	if p.Voters-1 < p.Desired.Replicas {
-		return reason.Finding{Reason: reason.WaitingForReplacementVoter, Subject: m.Label(), Have: p.Voters - 1, Need: p.Desired.Replicas}
-	}
-	return reason.Finding{}
-}
-
-// remainingVotersHealthy counts on the subject being healthy itself.
-func (p *draft) remainingVotersHealthy(m *facts.HostedMember) reason.Finding {
-	if down := p.firstUnhealthyVoter(); down != nil {
-		return waitsForVoter(m, down)
-	}
-	return reason.Finding{}
-}
-
-func waitsForVoter(m, down *facts.HostedMember) reason.Finding {
-	return reason.Finding{Reason: reason.WaitingForRemainingVoters, Subject: m.Label(), Other: down.Label()}
-}
-
-// noInstallInFlight: the latest revision is known, and no node that hosts a voter is on its way to another one. A node
-// that is lost and about to go is not waited for (rule R6.8): a revision can never land there.
-func (p *draft) noInstallInFlight(m *facts.HostedMember) reason.Finding {
-	if p.LatestRevision <= 0 {
-		return about(m, reason.RevisionUnknown)
-	}
-	for _, voter := range p.SortedMembers {
-		node := voter.Node
-		switch {
-		case voter.Learner, facts.LostForGood(voter.Machine, node), voter.State == facts.OwnerNone && p.isOrphan(voter):
-		case !voter.NodePresent():
-			return reason.Finding{Reason: reason.VoterNodeUnknown, Subject: m.Label(), Other: voter.Label()}
-		case p.installInFlight(node.Name) || !node.Etcd.Ready.Holds():
-			return reason.Finding{Reason: reason.WaitingForInstall, Subject: m.Label(), Other: string(node.Name)}
-		}
-	}
-	return reason.Finding{}
-}
-
-// installInFlight: a node may be on its way to another revision, unless its status says otherwise.
-func (p *draft) installInFlight(node facts.NodeName) bool {
-	return !slices.ContainsFunc(p.NodeStatuses, func(s facts.NodeStatus) bool { return s.Node == node && !s.InFlight() })
 }
 
 // endpointsAgree: ConfigMap etcd-endpoints names all voters, or exactly those that would remain.

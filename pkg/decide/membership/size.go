@@ -34,7 +34,7 @@ func (p *draft) thirdCanFollow(m *facts.HostedMember) reason.Finding {
 		return reason.Finding{Reason: reason.VoterNodeUnknown, Subject: m.Label(), Other: first.Label()}
 	case !p.Guarded(first.NodeName):
 		return reason.Finding{Reason: reason.WaitingForGuard, Subject: m.Label(), Other: string(first.NodeName)}
-	case p.installInFlight(first.NodeName):
+	case p.MayBeInstalling(first.NodeName):
 		return reason.Finding{Reason: reason.WaitingForInstall, Subject: m.Label(), Other: string(first.NodeName)}
 	}
 	return reason.Finding{}

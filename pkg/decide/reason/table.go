@@ -45,6 +45,7 @@ const (
 	R10_2 Rule = "R10.2"
 	R10_4 Rule = "R10.4"
 	R10_5 Rule = "R10.5"
+	R10_6 Rule = "R10.6"
 	R11   Rule = "R11"
 	R12_7 Rule = "R12.7"
 	R14_1 Rule = "R14.1"
@@ -75,6 +76,10 @@ const (
 	R20_2 Rule = "R20.2"
 	R20_3 Rule = "R20.3"
 	R20_4 Rule = "R20.4"
+	R21_1 Rule = "R21.1"
+	R21_2 Rule = "R21.2"
+	R21_3 Rule = "R21.3"
+	R21_4 Rule = "R21.4"
 )
 
 // Reason is a stable CamelCase word for what is done or waited for; conditions, events, metrics and scripts show it.
@@ -333,6 +338,25 @@ const (
 	DrainsWaitForDefragmentation  Reason = "DrainsWaitForDefragmentation"
 	DatabaseFillsUp               Reason = "DatabaseFillsUp"
 )
+
+// The gate.
+const (
+	PeerLinkBroken          Reason = "PeerLinkBroken"
+	PeerLinkUnknown         Reason = "PeerLinkUnknown"
+	WaitingForPeerLink      Reason = "WaitingForPeerLink"
+	LearnerWaitsForPeerLink Reason = "LearnerWaitsForPeerLink"
+	LeaderLeavesBrokenLink  Reason = "LeaderLeavesBrokenLink"
+	GuardOfSpareVoter       Reason = "GuardOfSpareVoter"
+	WaitingForOpenCall      Reason = "WaitingForOpenCall"
+	OpenCallsUnknown        Reason = "OpenCallsUnknown"
+	RestartingAtNewAddress  Reason = "RestartingAtNewAddress"
+	WaitingForDrainedVoter  Reason = "WaitingForDrainedVoter"
+	WaitingForLeaderMove    Reason = "WaitingForLeaderMove"
+)
+
+// repairLink is the remedy of everything that waits for a broken link.
+const repairLink = "allow TCP port 2380 between all control-plane nodes, in both directions; " +
+	"see docs/troubleshooting.md#a-link-between-members-is-broken"
 
 // Holds.
 const (
@@ -1155,6 +1179,40 @@ var Entries = []Entry{
 	{Reason: DatabaseFillsUp, Rule: R18_3, Group: "Defragmentation",
 		Message: "the database will be full in {other}: it grows by {subject} a day",
 		Unblock: "delete unneeded objects, or stop what creates them; see docs/alerts.md#etcddatabasefillsup"},
+	{Reason: PeerLinkBroken, Rule: R21_4, Group: "The gate",
+		Message: "etcd cannot connect from {subject} on port 2380: {other}",
+		Unblock: repairLink, DegradedAfter: AtOnce},
+	{Reason: PeerLinkUnknown, Rule: R21_2, Group: "The gate",
+		Message: "etcd cannot spare {subject} while it is not known whether {other} reach each other",
+		Unblock: "check that the operator pod can reach ports 2379 and 9980 on these nodes", DegradedAfter: 30 * time.Minute},
+	{Reason: WaitingForPeerLink, Rule: R21_1, Group: "The gate",
+		Message: "etcd cannot spare {subject} because {other} do not reach each other on port 2380",
+		Unblock: repairLink, DegradedAfter: 30 * time.Minute},
+	{Reason: LearnerWaitsForPeerLink, Rule: R5_2, Group: "The gate",
+		Message: "learner {subject} is not promoted until {other} are known to reach each other on port 2380",
+		Unblock: repairLink, DegradedAfter: 10 * time.Minute},
+	{Reason: LeaderLeavesBrokenLink, Rule: R21_3, Group: "The gate",
+		Message: "leadership moves from {subject}, which has a broken link, to {other}, which reaches all members",
+		Unblock: Nothing},
+	{Reason: GuardOfSpareVoter, Rule: R7_4, Group: "The gate",
+		Message: "the guard pod on node {subject} is being deleted: the node is cordoned, and etcd can spare its voter, although not each of the others",
+		Unblock: Nothing},
+	{Reason: WaitingForOpenCall, Rule: R10_6, Group: "The gate",
+		Message: "{subject} is waiting because {other} has got no answer, and etcd may still carry it out",
+		Unblock: "wait; the operator repeats the call, or rules it out once all voters have been healthy for 2 minutes", DegradedAfter: 30 * time.Minute},
+	{Reason: OpenCallsUnknown, Rule: R10_6, Group: "The gate",
+		Message: "{subject} is waiting because the etcd-open-calls ConfigMap cannot be read",
+		Unblock: "check the API server's health; the operator clears a damaged ConfigMap once all voters have been healthy for 2 minutes", DegradedAfter: 30 * time.Minute},
+	{Reason: RestartingAtNewAddress, Rule: R5_5, Group: "The gate",
+		Message: "etcd on node {subject} is being restarted at the node's new address",
+		Unblock: "wait; drains are blocked until it answers there", DegradedAfter: 30 * time.Minute},
+	{Reason: WaitingForDrainedVoter, Rule: R21_1, Group: "The gate",
+		Message: "{subject} cannot be removed while the node of {other} is drained: the other voters would be no quorum",
+		Unblock: "finish the work on that node, and uncordon it", DegradedAfter: 60 * time.Minute},
+	{Reason: WaitingForLeaderMove, Rule: R21_3, Group: "The gate",
+		Message: "{subject} is removed after it has transferred leadership",
+		Unblock: "wait; if the transfer keeps failing, the operator's log has the error", DegradedAfter: 10 * time.Minute},
+
 	{Reason: HoldInForce, Rule: R20_4, Group: "Holds",
 		Message: "a hold on {subject} delays rollouts, defragmentation, planned rotation and leader moves until {other}",
 		Unblock: waitOrResume},

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 )
 
 // MayTakeBinary reports whether a node may get another build of etcd-member now, outside a revision (rule R13.11). While a voter
@@ -18,14 +19,14 @@ func MayTakeBinary(v *facts.View, name facts.NodeName) bool {
 	}
 	n := &p.nodes[i]
 	switch {
-	case !n.isReady() || n.pod.Revision == 0 || n.pod.Revision != p.LatestRevision || n.installs():
+	case !n.node.IsReady() || n.pod.Revision == 0 || n.pod.Revision != p.LatestRevision || n.InFlight():
 		return false
-	case n.hostsVoter.Holds() && n.isDown():
+	case n.hostsVoter.Holds() && n.voter.IsDown():
 		// It has nothing to lose, and the build may be the fix.
-		return true
+		return gate.Held(v, gate.Install, name).Reason == ""
 	case p.HoldOn(name) != nil:
 		return false
 	}
-	return p.otherVoterNode(name, (*revisionNode).installs) == "" &&
+	return gate.InstallBeside(v, name) == "" &&
 		p.HealthyVoters == p.Voters && p.Desired.Known() && p.Voters >= p.Desired.Replicas
 }

@@ -3,9 +3,9 @@ package rollout
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -30,13 +30,14 @@ func DecideView(v *facts.View) Decision {
 		if p.isCurrent(n) {
 			continue
 		}
-		permission := p.judgeInstallOrHold(n)
+		permission := p.judgeInstall(n)
 		d.Install = append(d.Install, permission)
 		if permission.Answer == MayBeNext && (next == nil || p.precedence(n) < p.precedence(next)) {
 			next = n
 		}
 	}
 	p.plan(&d, next)
+	p.planRestart(&d)
 	return d
 }
 
@@ -64,7 +65,7 @@ func (p *draft) readNodes() {
 		if n.node != nil && !n.node.Present.Fails() {
 			n.pod = n.node.Etcd
 		}
-		n.hostsVoter, n.voter = p.voterOn(s.Node)
+		n.hostsVoter, n.voter = p.VoterOn(s.Node)
 		p.nodes = append(p.nodes, n)
 	}
 	slices.SortFunc(p.nodes, func(a, b revisionNode) int { return cmp.Compare(a.Node, b.Node) })
@@ -86,68 +87,13 @@ func (p *draft) isCurrent(n *revisionNode) bool {
 // lostManifest: the node's kubelet works and has no etcd pod, and no voter answers there. While one does, only the mirror pod
 // was deleted.
 func (n *revisionNode) lostManifest() bool {
-	return n.isReady() && n.pod.Present.Fails() &&
+	return n.node.IsReady() && n.pod.Present.Fails() &&
 		(n.hostsVoter.Fails() || n.hostsVoter.Holds() && n.voter.Health == facts.Unhealthy)
-}
-
-// isReady: the node is known to be there, and its kubelet works (rule R13.4).
-func (n *revisionNode) isReady() bool {
-	return n.node != nil && n.node.Present.Holds() && n.node.Ready.Holds()
-}
-
-// landed: the kubelet has replaced the etcd pod by that of the target revision. There is nothing left to take back.
-func (n *revisionNode) landed() bool { return n.Target != 0 && n.pod.Revision == n.Target }
-
-// voterOn reports whether a node hosts a voter: known only from a member list that was read, with every voter's node known
-// (invariant I4).
-func (p *draft) voterOn(name facts.NodeName) (facts.Fact, *facts.HostedMember) {
-	return p.memberOn(name, false)
-}
-
-// memberOn is voterOn, or the same for all members.
-func (p *draft) memberOn(name facts.NodeName, learners bool) (facts.Fact, *facts.HostedMember) {
-	if !p.MemberList.Holds() || p.Contradiction != "" {
-		return facts.Unknown, nil
-	}
-	hosts := facts.False
-	for _, m := range p.SortedMembers {
-		switch {
-		case m.Learner && !learners:
-		case m.NodeName == name:
-			return facts.True, m
-		case bootstrapsElsewhere(m, p.Node(name)):
-		case m.NodeName == "" && (m.State != facts.OwnerNone || !m.AddressClaimed.Fails()):
-			hosts = facts.Unknown
-		}
-	}
-	return hosts, nil
-}
-
-// bootstrapsElsewhere: the installer's temporary voter is not on a node that has other addresses. Whether any Machine has its
-// address may become known only after the first of these nodes has an etcd pod, so that must not be waited for.
-func bootstrapsElsewhere(m *facts.HostedMember, node *facts.Node) bool {
-	return m.Name == facts.BootstrapMember && len(m.PeerAddresses) > 0 &&
-		node != nil && node.Present.Holds() && len(node.Addresses) > 0 && !node.AddressUnreadable && !facts.Share(node.Addresses, m.PeerAddresses)
-}
-
-// singleReplica: a single voter has no peers to protect, so it installs at once (rule R8.2).
-func (p *draft) singleReplica() bool { return p.Single() }
-
-// needsAll: with two voters no one can be spared, and the unsafe override asks for no quorum; then every voter must be
-// healthy and nothing else in flight (rule R8.2).
-func (p *draft) needsAll() bool { return p.Topology == facts.DualReplica || p.UnsafeNonHA }
-
-// growsBack: the cluster has too few voters to spare one, and is meant to have more, as after a restore. OpenShift's recovery
-// procedures set the unsafe override at that very time, so it must not allow a restart then (rule R8.2). A cluster that is
-// still being installed has nothing to grow back to.
-func (p *draft) growsBack() bool {
-	return p.UnsafeNonHA && p.Topology != facts.DualReplica && !p.BootstrapComplete.Fails() &&
-		p.Voters-1 < facts.Quorum(p.Voters) && (!p.Desired.Known() || p.Voters < p.Desired.Replicas)
 }
 
 func (p *draft) judgeCreate() Permission {
 	switch {
-	case p.singleReplica():
+	case p.Single():
 		return Permission{Allowed: true, Finding: reason.Finding{Reason: reason.SingleReplicaRollout}}
 	case p.Topology == facts.TopologyUnknown:
 		return Permission{Finding: reason.Finding{Reason: reason.TopologyUnknown}}
@@ -159,7 +105,7 @@ func (p *draft) judgeCreate() Permission {
 	if repairs := p.repairs(); repairs != "" {
 		return Permission{Allowed: true, Finding: reason.Finding{Reason: reason.RevisionRepairs, Subject: repairs}}
 	}
-	if p.needsAll() {
+	if gate.NeedsAll(p.View) {
 		return p.createWithAll()
 	}
 	if p.HealthyVoters-1 < facts.Quorum(p.Voters) {
@@ -184,7 +130,7 @@ func (p *draft) repairs() string {
 		if !node.ControlPlane || !node.Present.Holds() || !node.Etcd.Present.Fails() && !p.runsElsewhere(node) {
 			continue
 		}
-		if hosts, _ := p.voterOn(node.Name); hosts.Fails() {
+		if hosts, _ := p.VoterOn(node.Name); hosts.Fails() {
 			return string(node.Name)
 		}
 	}
@@ -202,77 +148,29 @@ func (p *draft) repairs() string {
 
 // runsElsewhere: etcd serves on the node, and no member is there. After a restore it may still be in the old cluster (rule R17.3).
 func (p *draft) runsElsewhere(node *facts.Node) bool {
-	hosts, _ := p.memberOn(node.Name, true)
+	hosts, _ := p.MemberOn(node.Name)
 	return node.Etcd.ContainerReady.Holds() && hosts.Fails()
 }
 
-// judgeInstall says what one node may do about the latest revision now, apart from its turn and the budget (rule R8.2). A node
-// that has the target is judged as if it had none. It keeps invariant I11: a voter restarts only while the others are a quorum
-// without it.
+// judgeInstall says what one node may do about the latest revision now, apart from its turn and the budget (rule R8.2).
 func (p *draft) judgeInstall(n *revisionNode) NodePermission {
-	no := func(why reason.Reason, other string) NodePermission {
-		return NodePermission{Node: n.Node, Answer: MustWait, Finding: reason.Finding{Reason: why, Subject: string(n.Node), Other: other}}
-	}
-	yes := func(why reason.Reason) NodePermission {
-		return NodePermission{Node: n.Node, Answer: n.allowed(), Finding: reason.Finding{Reason: why, Subject: string(n.Node)}}
-	}
-	switch {
+	verdict := NodePermission{Node: n.Node, Answer: MustWait, Finding: gate.Held(p.View, gate.Install, n.Node)}
+	switch subject := string(n.Node); {
+	case verdict.Reason != "":
+		// A hold replaces any other reason to wait, so that no Degraded timeout runs for an install that could not start anyway.
 	case p.LatestRevision <= 0:
-		return no(reason.RevisionUnknown, "")
+		verdict.Finding = reason.Finding{Reason: reason.RevisionUnknown, Subject: subject}
 	case n.Target != 0 && n.Target != p.LatestRevision:
-		return no(reason.InstallSuperseded, "")
+		verdict.Finding = reason.Finding{Reason: reason.InstallSuperseded, Subject: subject}
 	case n.Unfit:
 		// The others need not wait for it: nothing on it was touched.
-		return no(reason.NodeUnfitForInstall, "")
-	case p.singleReplica() && (len(p.nodes) == 1 || p.NodeList.Holds()):
-		return yes(reason.SingleReplicaRollout)
-	case n.landed() && !n.hostsVoter.Fails() && !n.node.Lost():
-		return yes(reason.InstallInFlight)
-	case !n.isReady():
-		return no(reason.InstallWaitsForNode, "")
-	case p.Topology == facts.TopologyUnknown:
-		return no(reason.TopologyUnknown, "")
-	case n.hostsVoter.Fails():
-		return yes(reason.NodeHostsNoVoter)
-	case !n.hostsVoter.Holds():
-		return no(reason.HostedVoterUnknown, "")
-	case n.Target == 0 && !n.ManifestHeldUntil.IsZero():
-		// An administrator may be about to move the data directory too (rule R13.4).
-		verdict := no(reason.ManifestMovedAway, n.ManifestHeldUntil.UTC().Format(time.RFC3339))
-		verdict.Have = n.Current
-		return verdict
-	}
-	if busy := p.otherVoterNode(n.Node, (*revisionNode).installs); busy != "" {
-		return no(reason.WaitingForOtherInstall, string(busy))
-	}
-	if n.isDown() {
-		return yes(reason.VoterIsDownAnyway)
-	}
-	if busy := p.otherVoterNode(n.Node, (*revisionNode).restarts); busy != "" {
-		return no(reason.WaitingForOtherInstall, string(busy))
-	}
-	if p.growsBack() {
-		verdict := no(reason.InstallWaitsForGrowth, "")
-		verdict.Have = p.Voters
-		return verdict
-	}
-	if p.needsAll() {
-		if p.HealthyVoters < p.Voters {
-			verdict := no(reason.WaitingForAllVoters, "")
-			verdict.Have, verdict.Need = p.HealthyVoters, p.Voters
-			return verdict
+		verdict.Finding = reason.Finding{Reason: reason.NodeUnfitForInstall, Subject: subject}
+	default:
+		if verdict.Permit, verdict.Finding = gate.AskNode(p.View, gate.Install, n.Node); verdict.Permit.Granted() {
+			verdict.Answer = n.allowed()
 		}
-		return yes(reason.OthersKeepQuorum)
 	}
-	if others, missing := p.survivors(n.Node); others < facts.Quorum(p.Voters) {
-		verdict := no(reason.InstallWaitsForVoter, missing)
-		if missing == "" {
-			verdict.Reason = reason.WaitingForOtherVoters
-		}
-		verdict.Have, verdict.Need = others, facts.Quorum(p.Voters)
-		return verdict
-	}
-	return yes(reason.OthersKeepQuorum)
+	return verdict
 }
 
 // allowed is the answer to a node that need not wait.
@@ -287,70 +185,13 @@ func (n *revisionNode) allowed() Answer {
 	}
 }
 
-// isDown: the node's voter is down for certain. A probe that failed alone may be the operator's own trouble, and then the
-// restart would cost a vote.
-func (n *revisionNode) isDown() bool {
-	return n.voter.Health == facts.Unhealthy && n.voter.DownBesidesProbe(n.node)
-}
-
-// otherVoterNode returns the first other node that hosts a voter, or may host one, and of which something is so. Nobody waits
-// for a node that is lost: its voter counts as down.
-func (p *draft) otherVoterNode(name facts.NodeName, is func(*revisionNode) bool) facts.NodeName {
-	for i := range p.nodes {
-		n := &p.nodes[i]
-		if n.Node != name && !n.hostsVoter.Fails() && !n.node.Lost() && is(n) {
-			return n.Node
-		}
-	}
-	return ""
-}
-
-// installs: the node has a target, or an installer pod that may still do its work, also if it was deleted (invariant I15).
-func (n *revisionNode) installs() bool { return n.InFlight() }
-
-// restarts: the etcd pod is of another revision than the last that was Ready there. So an install was taken back too late, and
-// keeps the voter away (invariant I15).
-func (n *revisionNode) restarts() bool {
-	return n.pod.Revision != n.Current && !n.pod.Ready.Holds() && !n.pod.Present.Fails()
-}
-
-// survivors counts the healthy voters on other nodes that will stay up meanwhile: Ready, not cordoned, their Machine not
-// free to go (rules R8.2, R4.7), and their guard in place: without it, a drain of that node would not ask the closed
-// budget (invariant I11). It names the first that is missing.
-func (p *draft) survivors(except facts.NodeName) (count int, missing string) {
-	for _, m := range p.SortedMembers {
-		switch {
-		case m.Learner || m.NodeName == except:
-		case p.StaysUp(m) && !freeToGo(m.Machine):
-			count++
-		case missing == "":
-			missing = m.Label()
-		}
-	}
-	return count, missing
-}
-
-// freeToGo: the Machine is deleting and nothing of etcd's holds it, since its hook is gone or somebody else's (rule R4.2), or
-// the Machine API ignores it.
-func freeToGo(machine *facts.Machine) bool {
-	if machine == nil || !machine.Deleting {
-		return false
-	}
-	return machine.Hook != facts.HookPresent || machine.NodeRef == "" || machine.ExcludedFromDrain
-}
-
-// plan turns the chosen node into the next step: drains are held back before the install starts (rule R8.2), and none starts
-// beside a defragmentation (rule R18.2).
+// plan turns the chosen node into the next step: drains are held back before the install starts (rule R8.2).
 func (p *draft) plan(d *Decision, next *revisionNode) {
 	// Once no install is in flight, a voter that does not answer yet, or whose guard is not Ready, already uses up what the budget
 	// allows (rule R7.2).
-	d.Hold = p.otherVoterNode("", (*revisionNode).installs)
+	d.Hold = gate.InstallBeside(p.View, "")
 	if next == nil {
 		d.Finding = p.whyNone(d)
-		return
-	}
-	if m := p.Member(p.Defragmenting); m != nil {
-		d.Finding = reason.Finding{Reason: reason.WaitingForDefragmentation, Subject: "node " + string(next.Node), Other: m.Label()}
 		return
 	}
 	if d.Finding = p.disagreement(next); d.Reason != "" {
@@ -358,7 +199,7 @@ func (p *draft) plan(d *Decision, next *revisionNode) {
 	}
 	d.Next, d.Step = next.Node, Install
 	d.Finding = reason.Finding{Reason: reason.InstallingRevision, Subject: string(next.Node), Have: p.LatestRevision}
-	if p.singleReplica() {
+	if p.Single() {
 		return
 	}
 	d.Hold = next.Node
@@ -372,7 +213,7 @@ func (p *draft) plan(d *Decision, next *revisionNode) {
 // that is not known may be another one. A voter that is down waits too: the others can be compared without it.
 func (p *draft) disagreement(n *revisionNode) (why reason.Finding) {
 	switch {
-	case n.SameEtcd.Holds() || p.VotersAgree.Holds() || p.singleReplica():
+	case n.SameEtcd.Holds() || p.VotersAgree.Holds() || p.Single():
 	case p.VotersAgree.Fails():
 		why = reason.Finding{Reason: reason.VotersDiffer, Subject: p.Deviation}
 	default:

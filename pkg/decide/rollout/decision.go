@@ -2,6 +2,7 @@ package rollout
 
 import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -46,6 +47,9 @@ type Decision struct {
 	// Hold is the node for whose install drains are held back now: Next, or the voter's node whose install is in flight. It
 	// becomes Snapshot.PlannedInstall for the guard's decision.
 	Hold facts.NodeName
+	// Restart is about the node whose member restarts next, or waits to, because its Node has a new address (rule R5.5). Its
+	// installer pod may run with MayStart or MayGoOn. It is the zero value if no member has an old address.
+	Restart NodePermission `json:",omitzero"`
 	// Stable reports whether every node runs the latest revision as its node status says (rule R8.4).
 	Stable facts.Fact
 	// Finding says why Step is what it is.
@@ -62,6 +66,8 @@ type Permission struct {
 type NodePermission struct {
 	Node   facts.NodeName
 	Answer Answer
+	// Permit is the gate's, unless the Answer is MustWait.
+	Permit gate.Permit `json:"-"`
 	reason.Finding
 }
 

@@ -14,7 +14,7 @@ import (
 
 func etcdFailsOn(h world.Host) world.Edit {
 	return func(w *world.World) {
-		world.Unhealthy(h, time.Minute)(w)
+		world.Unhealthy(h, 3*time.Minute)(w)
 		pod := &w.Node(h).Etcd
 		pod.ContainerRunning, pod.ContainerReady, pod.Ready = facts.False, facts.False, facts.False
 	}
@@ -27,6 +27,7 @@ func TestWhichInstallsAHoldDelays(t *testing.T) {
 		etcdFailsOn(b)(w)
 		w.Node(b).Etcd.Present, w.Node(b).Etcd.Revision = facts.False, 0
 	}
+	briefly := world.Member(b, func(m *facts.Member) { m.UnhealthyFor -= time.Second })
 	inFlight := func(w *world.World) { w.Status(b).Target = w.LatestRevision }
 	single := func(w *world.World) {
 		world.MemberGone(a, c)(w)
@@ -53,6 +54,7 @@ func TestWhichInstallsAHoldDelays(t *testing.T) {
 		"no timeout for another that is off":   {edits{world.HostDead(c, time.Hour), world.Held()}, reason.InstallHeld, true},
 		"a failed probe alone is no repair":    {edits{world.Member(b, func(m *facts.Member) { m.Health = facts.Unhealthy }), world.Held()}, reason.InstallHeld, true},
 		"etcd fails on a held node":            {edits{etcdFailsOn(b), world.Held(b)}, reason.VoterIsDownAnyway, false},
+		"etcd has only just failed":            {edits{etcdFailsOn(b), briefly, world.Held()}, reason.InstallHeld, true},
 		"a manifest is lost in a held cluster": {edits{noManifest, world.Held()}, reason.VoterIsDownAnyway, false},
 		"etcd was stopped on a held node":      {edits{noManifest, world.Held(b)}, reason.InstallHeld, false},
 		"and another voter of five fails": {

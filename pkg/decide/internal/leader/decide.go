@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -16,6 +17,8 @@ const (
 	interval = 30 * time.Minute
 	// noReturn is how long a member gets no leadership after it was moved away. Its disk may be slow only while it leads.
 	noReturn = 24 * time.Hour
+	// linkInterval is the least time between two moves away from a broken link. One that fails blocks writes for a second.
+	linkInterval = time.Minute
 )
 
 // Decision is a move of leadership, or the reason why the leader stays.
@@ -28,6 +31,9 @@ type Decision struct {
 // DecideView returns the decision. busy is other work that is under way; the zero Finding for none.
 func DecideView(v *facts.View, busy reason.Finding) Decision {
 	leader := v.Member(v.Leader)
+	if to := bridge(v, leader); to != nil {
+		return Decision{To: to.ID, Finding: reason.Finding{Reason: reason.LeaderLeavesBrokenLink, Subject: leader.Label(), Other: to.Label()}}
+	}
 	if !v.MemberList.Holds() || leader == nil || !leader.Syncs.Slow().Holds() {
 		return Decision{Finding: reason.Finding{Reason: reason.LeaderNotSlow}}
 	}
@@ -49,6 +55,10 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 			return Decision{Finding: say(reason.LeaderMoveWaitsForMember, m.Label())}
 		}
 	}
+	fit := gate.Successors(v, leader)
+	if faster = slices.DeleteFunc(faster, func(m *facts.HostedMember) bool { return !slices.Contains(fit, m) }); len(faster) == 0 {
+		return Decision{Finding: say(reason.LeaderMoveWaits, "no voter with a faster disk is known to reach all voters")}
+	}
 	next := slices.IndexFunc(faster, func(m *facts.HostedMember) bool {
 		return !slices.ContainsFunc(v.LeaderMoves, func(l facts.LeaderMove) bool { return l.From == m.ID && l.Ago < noReturn })
 	})
@@ -65,8 +75,27 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 	return Decision{To: faster[next].ID, Finding: say(reason.LeaderLeavesSlowDisk, faster[next].Label())}
 }
 
+// bridge returns the voter that takes over from a leader with a broken link, or nil (rule R21.3). The member at the other end
+// cannot serve until then, so this is a repair, and no hold delays it.
+func bridge(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
+	isCut := func(m *facts.HostedMember) bool {
+		_, cut := v.BrokenLinkOf(m.ID)
+		return cut
+	}
+	if leader == nil || !isCut(leader) || !leader.IsHealthy() || !gate.HasQuorum(v) || v.Contradiction != "" || v.Planned() != "" ||
+		!v.LeaderMoveList.Holds() || slices.ContainsFunc(v.LeaderMoves, func(l facts.LeaderMove) bool { return l.Ago < linkInterval }) {
+		return nil
+	}
+	for _, m := range gate.Successors(v, leader) {
+		if !isCut(m) {
+			return m
+		}
+	}
+	return nil
+}
+
 // fasterThan returns the voters whose disks are known not to be slow, and to be much faster than the leader's. The
-// fastest is first.
+// fastest is first, and an arbiter last.
 func fasterThan(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember {
 	var faster []*facts.HostedMember
 	for _, m := range v.SortedMembers {
@@ -74,6 +103,12 @@ func fasterThan(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember
 			faster = append(faster, m)
 		}
 	}
-	slices.SortStableFunc(faster, func(a, b *facts.HostedMember) int { return cmp.Compare(a.Syncs.Worst, b.Syncs.Worst) })
+	rank := func(m *facts.HostedMember) time.Duration {
+		if gate.IsArbiter(v, m) {
+			return m.Syncs.Worst + time.Hour
+		}
+		return m.Syncs.Worst
+	}
+	slices.SortStableFunc(faster, func(a, b *facts.HostedMember) int { return cmp.Compare(rank(a), rank(b)) })
 	return faster
 }

@@ -1,0 +1,12 @@
+// Package gate answers one question: can etcd spare this voter now? Everything that takes a voter away asks it, and
+// gets a Permit or the reason to wait (rule R21.1). The code that stops a voter needs that Permit.
+//
+//	gate.go     Ask, the purposes and the Permit
+//	restart.go  installs, new addresses, defragmentations and holds
+//	drain.go    the PodDisruptionBudget and the guards
+//	remove.go   removals, repairs and advice
+//	quorum.go   who stays, and whether they can elect a leader; calls that may still land
+//	leader.go   who may get a vote, and who may get leadership
+//
+// The cores decide what is wanted and in which order. Only this package decides whether that is safe.
+package gate

@@ -1,0 +1,68 @@
+package gate
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+)
+
+// MayVote objects to the promotion of a learner that would not carry its share of the larger quorum (rule R5.2). It
+// must reach the leader and every healthy voter that stays, and be one of a quorum whose voters all reach each other.
+func MayVote(v *facts.View, learner *facts.HostedMember) reason.Finding {
+	q := question{View: v, subject: learner}
+	voters, _ := q.others(healthy)
+	staying, _ := q.others(func(m *facts.HostedMember) bool { return m.IsHealthy() && (!m.Leaves() || m.ID == v.Leader) })
+	other := unreached(v, learner, staying)
+	if other == nil && !hasClique(v, members{learner}, voters, facts.Quorum(v.Voters+1)) {
+		if other = unreached(v, learner, voters); other == nil {
+			return with(q.about(reason.LearnerWaitsForPeerLink), q.missingLink(voters).Other)
+		}
+	}
+	if other != nil {
+		return with(q.about(reason.LearnerWaitsForPeerLink), learner.Label()+" and "+other.Label())
+	}
+	return otherCall(v, learner, facts.CallPromote)
+}
+
+// Successors returns the voters that may take over from a leader, the best first (rule R21.3). Each is healthy and
+// reaches all healthy voters; only a leader whose Machine is deleting need not be reached.
+func Successors(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember {
+	q := question{View: v, subject: leader}
+	others, _ := q.others(healthy)
+	all := others
+	if !leader.Leaves() {
+		all = append(slices.Clip(others), leader)
+	}
+	fit := slices.DeleteFunc(slices.Clone(others), func(m *facts.HostedMember) bool { return unreached(v, m, all) != nil })
+	last := func(such func(*facts.HostedMember) bool, a, b *facts.HostedMember) int {
+		switch x, y := such(a), such(b); {
+		case x == y:
+			return 0
+		case x:
+			return 1
+		}
+		return -1
+	}
+	slices.SortStableFunc(fit, func(a, b *facts.HostedMember) int {
+		return cmp.Or(
+			last(func(m *facts.HostedMember) bool { return IsArbiter(v, m) }, a, b),
+			last(func(m *facts.HostedMember) bool { _, broken := v.BrokenLinkOf(m.ID); return broken }, a, b),
+			last(func(m *facts.HostedMember) bool { return m.Syncs.Slow().Holds() }, a, b),
+		)
+	})
+	return fit
+}
+
+// IsArbiter reports whether a member runs on an arbiter node, which is small and often far from the others.
+func IsArbiter(v *facts.View, m *facts.HostedMember) bool {
+	node := cmp.Or(m.Node, v.Node(facts.NodeName(m.Name)))
+	return node != nil && node.Arbiter
+}
+
+// AnyCanLead reports whether all other healthy voters may take over from a leader, so that an election is safe too.
+func AnyCanLead(v *facts.View, leader *facts.HostedMember) bool {
+	others, _ := (&question{View: v, subject: leader}).others(healthy)
+	return len(Successors(v, leader)) == len(others)
+}

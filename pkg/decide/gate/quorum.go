@@ -1,0 +1,133 @@
+package gate
+
+import (
+	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+)
+
+type members = []*facts.HostedMember
+
+// HasQuorum reports whether the voters that are known to be healthy are a quorum. Nobody can be spared without that.
+func HasQuorum(v *facts.View) bool {
+	return v.MemberList.Holds() && v.HealthyVoters >= facts.Quorum(v.Voters)
+}
+
+// SparesOne reports whether so many voters have a quorum without one of them.
+func SparesOne(voters int) bool { return voters-1 >= facts.Quorum(voters) }
+
+// others returns the voters besides the subject for which stays is true, and the first for which it is not.
+func (q *question) others(stays func(*facts.HostedMember) bool) (staying members, missing *facts.HostedMember) {
+	staying = make(members, 0, q.Voters)
+	for _, m := range q.SortedMembers {
+		switch {
+		case m.Learner || m == q.subject:
+		case stays(m):
+			staying = append(staying, m)
+		case missing == nil:
+			missing = m
+		}
+	}
+	return staying, missing
+}
+
+func healthy(m *facts.HostedMember) bool { return m.IsHealthy() }
+
+// without objects unless some voters, who are enough by their number, can also elect a leader and commit while the
+// subject is away. That must be so whether or not an open call lands (rule R10.6).
+func (q *question) without(staying members) reason.Finding {
+	if q.OpenCallsUnknown {
+		return q.about(reason.OpenCallsUnknown)
+	}
+	voters := q.Voters
+	for _, call := range q.calls {
+		if call.Kind == facts.CallPromote {
+			// The quorum may grow. The learner itself is not counted on: it can be drained or restarted unasked.
+			voters++
+		} else {
+			staying = slices.DeleteFunc(slices.Clone(staying), func(m *facts.HostedMember) bool { return m.ID == call.Member })
+		}
+		if len(staying) < facts.Quorum(voters) {
+			return waitsForCall(q.View, q.subject, call)
+		}
+	}
+	return q.linked(staying, facts.Quorum(voters))
+}
+
+func waitsForCall(v *facts.View, m *facts.HostedMember, call facts.OpenCall) reason.Finding {
+	what := "the " + string(call.Kind) + " of " + v.Member(call.Member).Label()
+	return reason.Finding{Reason: reason.WaitingForOpenCall, Subject: m.Label(), Other: what}
+}
+
+// otherCall objects to a change of the voters while another call than this very one may still land.
+func otherCall(v *facts.View, m *facts.HostedMember, kind facts.CallKind) reason.Finding {
+	if v.OpenCallsUnknown {
+		return reason.Finding{Reason: reason.OpenCallsUnknown, Subject: m.Label()}
+	}
+	for _, call := range v.CallsThatMayLand() {
+		if call.Member != m.ID || call.Kind != kind {
+			return waitsForCall(v, m, call)
+		}
+	}
+	return reason.Finding{}
+}
+
+// linked objects unless need of the staying voters all reach each other. One voter that reaches a quorum is not enough:
+// its log may be too short to win an election. If the subject may be the leader, one of the healthy voters must also
+// reach all others, since a voter that does not reach the next leader is down.
+func (q *question) linked(staying members, need int) reason.Finding {
+	if !q.LinksAsked && len(q.Links) == 0 {
+		return reason.Finding{}
+	}
+	if !hasClique(q.View, nil, staying, need) {
+		return q.missingLink(staying)
+	}
+	if q.Leader != 0 && q.Leader != q.subject.ID {
+		return reason.Finding{}
+	}
+	rest, _ := q.others(healthy)
+	if !slices.ContainsFunc(rest, func(m *facts.HostedMember) bool { return unreached(q.View, m, rest) == nil }) {
+		return q.missingLink(rest)
+	}
+	return reason.Finding{}
+}
+
+// hasClique reports whether chosen, who all reach each other, can be filled up from candidates until they are size.
+func hasClique(v *facts.View, chosen, candidates members, size int) bool {
+	if len(chosen) >= size {
+		return true
+	}
+	for i, m := range candidates {
+		if unreached(v, m, chosen) == nil && hasClique(v, append(slices.Clip(chosen), m), candidates[i+1:], size) {
+			return true
+		}
+	}
+	return false
+}
+
+// unreached returns the first of others that is not known to be linked with m, or nil.
+func unreached(v *facts.View, m *facts.HostedMember, others members) *facts.HostedMember {
+	for _, other := range others {
+		if other != m && !v.Linked(m.ID, other.ID).Holds() {
+			return other
+		}
+	}
+	return nil
+}
+
+// missingLink names two of some voters that are not linked, or else two of which that is unknown.
+func (q *question) missingLink(voters members) reason.Finding {
+	var found reason.Finding
+	for i, a := range voters {
+		for _, b := range voters[i+1:] {
+			switch linked := q.Linked(a.ID, b.ID); {
+			case linked.Fails():
+				return with(q.about(reason.WaitingForPeerLink), a.Label()+" and "+b.Label())
+			case !linked.Holds() && found.Reason == "":
+				found = with(q.about(reason.PeerLinkUnknown), a.Label()+" and "+b.Label())
+			}
+		}
+	}
+	return found
+}
