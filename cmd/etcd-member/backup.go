@@ -16,6 +16,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/leave"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/record"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/space"
@@ -82,7 +83,7 @@ The data of a member that is cut off may be old: then the names of the files say
 			c.Node = nodeOf(c.TLS)
 			if hourly {
 				go space.Run(command.Context(), space.Config{
-					Endpoint: c.Endpoint, TLS: c.TLS, Now: c.Now, Log: c.Log,
+					Endpoint: c.Endpoint, TLS: c.TLS, Now: c.Now, Log: c.Log, Peers: leave.PeersOf(c.TLS, host),
 					DiskFree: func(ctx context.Context) (int64, error) { return space.DiskFree(ctx, c.DataDirectory, c.TLS) },
 				})
 				c.Restore = func(ctx context.Context, b backup.Backup, to string) error {

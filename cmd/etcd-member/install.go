@@ -42,6 +42,7 @@ func installCommand() *cobra.Command {
 	flags.StringSliceVar(&c.KeepCertificates, "keep-certificate", nil,
 		"kind of certificate, such as etcd-peer, whose Secret is missing; the host keeps its own")
 	flags.BoolVar(&c.SkipProgram, "skip-binary", false, "leave the host's etcd-member and scripts as they are")
+	flags.BoolVar(&c.KeepRunning, "keep-running", false, "without --revision, do not restart an etcd that has an old address")
 	require(command, "node")
 	return command
 }

@@ -16,6 +16,9 @@ import (
 // and then only 10 s later again.
 const goOn = 5 * time.Second
 
+// hostFolderInPod is where container etcd has the host's state.
+const hostFolderInPod = "/etc/kubernetes/etcd-host"
+
 func leaveCommand() *cobra.Command {
 	c := leave.Config{
 		Endpoint: local, Revision: os.Getenv("ETCD_STATIC_POD_VERSION"), Manifest: filepath.Join(manifests, install.ManifestFile), Serve: goOn,
@@ -28,6 +31,7 @@ func leaveCommand() *cobra.Command {
 		RunE: func(command *cobra.Command, _ []string) error {
 			client := etcdclient.New(etcdclient.Config{TLS: files})
 			defer client.Close()
+			c.Peers = leave.PeersOf(files, hostFolderInPod)
 			return leave.Run(command.Context(), client, c)
 		},
 	}

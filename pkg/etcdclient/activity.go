@@ -2,6 +2,7 @@ package etcdclient
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -39,21 +40,35 @@ func (c *etcdConn) Activity(ctx context.Context) (Activity, error) {
 	if err != nil {
 		return Activity{}, err
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, c.url+"/metrics", nil)
+	var activity Activity
+	err = get(ctx, c.url+"/metrics", config, func(metrics io.Reader) (err error) {
+		activity, err = readActivity(metrics)
+		return err
+	})
+	return activity, err
+}
+
+// get reads one of etcd's HTTP routes, on a connection of its own.
+func get(ctx context.Context, url string, config *tls.Config, read func(io.Reader) error) error {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
-		return Activity{}, err
+		return err
 	}
-	transport := &http.Transport{DialContext: func(ctx context.Context, _, address string) (net.Conn, error) { return connect(ctx, address) }, TLSClientConfig: config}
+	transport := &http.Transport{
+		// The transport would go on dialling after the request has timed out.
+		DialContext:     func(_ context.Context, _, address string) (net.Conn, error) { return connect(ctx, address) },
+		TLSClientConfig: config, TLSHandshakeTimeout: ProbeTimeout,
+	}
 	defer transport.CloseIdleConnections()
 	answer, err := transport.RoundTrip(request)
 	if err != nil {
-		return Activity{}, err
+		return err
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {
-		return Activity{}, fmt.Errorf("read metrics: %s", answer.Status)
+		return fmt.Errorf("read %s: %s", request.URL.Path, answer.Status)
 	}
-	return readActivity(answer.Body)
+	return read(answer.Body)
 }
 
 var longCalls = []string{"Snapshot", "HashKV", "Defragment"}

@@ -38,11 +38,14 @@ const (
 	unhealthy subject = iota
 	unclaimed
 	stalled
+	unlinked
 )
 
 type observation struct {
 	subject subject
 	member  facts.MemberID
+	// peer is the other end of a link.
+	peer facts.MemberID
 }
 
 // NewMemory returns a Memory that reads clock once in each pass. A clock with a monotonic reading (time.Now) keeps a
@@ -71,10 +74,13 @@ func (m *Memory) begin() {
 
 // lasting returns for how long, up to this pass, every pass observed it. What a pass does not report is forgotten.
 func (m *Memory) lasting(what subject, member facts.MemberID) time.Duration {
+	return m.since(observation{subject: what, member: member})
+}
+
+func (m *Memory) since(key observation) time.Duration {
 	if m.clock == nil {
 		return Elapsed
 	}
-	key := observation{what, member}
 	since, known := m.before[key]
 	if !known {
 		since = m.last
@@ -93,7 +99,7 @@ func (m *Memory) stalledFor(member *facts.Member) time.Duration {
 	}
 	if member.AppliedIndex > m.applied[member.ID] {
 		m.applied[member.ID] = member.AppliedIndex
-		delete(m.before, observation{stalled, member.ID})
+		delete(m.before, observation{subject: stalled, member: member.ID})
 	}
 	return m.lasting(stalled, member.ID)
 }

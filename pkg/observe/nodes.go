@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
@@ -17,10 +18,11 @@ const (
 	appGuard      = "guard"
 	appInstaller  = "installer"
 	revisionLabel = "revision"
+	arbiterLabel  = "node-role.kubernetes.io/arbiter"
 )
 
 // ControlPlaneLabels are the labels that make a Node one of the control plane, whatever their value (rule R11).
-var ControlPlaneLabels = []string{"node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/arbiter"}
+var ControlPlaneLabels = []string{"node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane", arbiterLabel}
 
 // IsControlPlaneNode reports whether a Node with these labels is of the control plane.
 func IsControlPlaneNode(labels map[string]string) bool {
@@ -67,6 +69,7 @@ func (c *conversion) convertNode(from *corev1.Node) facts.Node {
 		Name:         facts.NodeName(from.Name),
 		Present:      facts.True,
 		ControlPlane: IsControlPlaneNode(from.Labels),
+		Arbiter:      metav1.HasLabel(from.ObjectMeta, arbiterLabel),
 		Cordoned:     from.Spec.Unschedulable,
 		Hold:         HoldOf(facts.NodeName(from.Name), from.Annotations, c.At),
 		Deleting:     from.DeletionTimestamp != nil,

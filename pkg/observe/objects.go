@@ -67,6 +67,8 @@ type Objects struct {
 
 	// Bootstrap is ConfigMap bootstrap in kube-system, Endpoints etcd-endpoints in openshift-etcd.
 	Bootstrap, Endpoints Object[corev1.ConfigMap]
+	// OpenCalls is ConfigMap etcd-open-calls in openshift-etcd; nil if the source has no such record.
+	OpenCalls *Object[corev1.ConfigMap]
 	// APIServerConfigs are the ConfigMaps config-<revision> in openshift-kube-apiserver, at least those of revisions that
 	// run.
 	APIServerConfigs List[corev1.ConfigMap]
@@ -92,6 +94,9 @@ type Etcd struct {
 	Alarms []etcdclient.Alarm
 	// Hosts has an entry for each node that was asked for its status.
 	Hosts map[facts.NodeName]Host
+	// Links are those between the members; LinksAsked is true if all were asked for.
+	Links      []facts.Link
+	LinksAsked bool
 	// Restore is absent if the cluster has no record of a restore.
 	Restore Object[Restore]
 }

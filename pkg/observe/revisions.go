@@ -28,6 +28,7 @@ func (c *conversion) convertRevisions() {
 				Node: facts.NodeName(n.NodeName), Current: int(n.CurrentRevision), Target: int(n.TargetRevision),
 				Installing: c.installing(n.NodeName), Unfit: c.At.Before(InstallPausedUntil(&n, status.LatestAvailableRevision, c.At)),
 			})
+			c.convertRestart(&c.s.NodeStatuses[len(c.s.NodeStatuses)-1])
 		}
 	}
 	c.s.APIServers = c.Objects.KubeAPIServer.Exists

@@ -39,6 +39,8 @@ func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	c.convertAlarms()
 	c.convertNodes()
 	c.convertMoves()
+	c.convertLinks()
+	c.convertOpenCalls()
 	c.claimAddresses()
 	c.convertGrowth()
 	c.convertDefragmenting()

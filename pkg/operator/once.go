@@ -8,6 +8,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
@@ -28,11 +29,17 @@ func ObserveOnce(ctx context.Context, config *rest.Config) (observe.Observation,
 	defer etcd.Close()
 	observer := live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
-		Etcd: etcd, AskHost: live.AskHostWith(etcdFiles), Clock: clock.RealClock{}, Memory: observe.ElapsedMemory(),
+		Etcd: etcd, AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles),
+		Clock: clock.RealClock{}, Memory: observe.ElapsedMemory(),
 	})
 	observer.Start(ctx)
 	filled, stop := context.WithTimeout(ctx, startLimit)
 	defer stop()
 	observer.WaitForCaches(filled)
-	return observer.Observe(ctx), nil
+	seen := observer.Observe(ctx)
+	if len(facts.NewView(&seen.Snapshot).BrokenLinks()) > 0 {
+		// A member that was just starting must not be taken for one behind a broken link.
+		seen = observer.Observe(ctx)
+	}
+	return seen, nil
 }

@@ -126,7 +126,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	observer := live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
 		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: guards.Outdated,
-		AskHost: live.AskHostWith(etcdFiles),
+		AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles),
 	})
 	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
 	comparisons := compare.NewMemory(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))
@@ -142,6 +142,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	shared := &pass.Operator{
 		Source: loop, Client: c.etcd, Etcd: etcd, Recorder: cc.EventRecorder, Clock: cc.Clock,
 		Cached:        operand.ConfigMapLister().ConfigMaps(operandNamespace),
+		CallRecord:    c.kube.CoreV1().ConfigMaps(operandNamespace),
 		MachineEvents: pass.NewMachineEvents(context.WithoutCancel(ctx), c.kube.CoreV1(), cc.EventRecorder.ComponentName()),
 	}
 	openShift := informersOf(c, "cluster")

@@ -36,10 +36,11 @@ type HostStatus struct {
 
 // NewHostStatus returns a status of the current format, with the message on one line of limited length.
 func NewHostStatus(code HostCode, message string) HostStatus {
-	return HostStatus{Format: HostStatusFormat, Code: code, Message: oneLine(message)}
+	return HostStatus{Format: HostStatusFormat, Code: code, Message: OneLine(message)}
 }
 
-func oneLine(message string) string {
+// OneLine returns what a host has said on one line of limited length.
+func OneLine(message string) string {
 	message = strings.Join(strings.Fields(message), " ")
 	if len(message) > maxHostMessage {
 		return strings.ToValidUTF8(message[:maxHostMessage], "") + " ..."
@@ -80,7 +81,7 @@ func ReadTerminationMessage(text string) HostStatus {
 	lines := strings.Split(strings.TrimSpace(text), "\n")
 	var s HostStatus
 	if len(lines) == 2 && json.Unmarshal([]byte(lines[1]), &s) == nil && s.Format == HostStatusFormat {
-		s.Message = oneLine(lines[0])
+		s.Message = OneLine(lines[0])
 		return s
 	}
 	// An older host sends only the sentence of SayLostData. It does not count within etcd's own log lines, which can quote

@@ -22,7 +22,7 @@ const movedAnnotation = "etcd.openshift.io/moved-from"
 // advertise that address until its next start, and its new certificates are not valid for it.
 func (c Config) restartIfMoved(ctx context.Context, revision int) error {
 	started, err := start.LastAddress(filepath.Join(c.Resources, hostFolder))
-	if err != nil || revision == 0 || len(c.Addresses) == 0 || slices.Contains(c.Addresses, started) {
+	if err != nil || c.KeepRunning || revision == 0 || len(c.Addresses) == 0 || slices.Contains(c.Addresses, started) {
 		return nil
 	}
 	manifest, err := os.ReadFile(c.manifest())

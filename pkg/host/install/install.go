@@ -51,6 +51,8 @@ type Config struct {
 	Program string
 	// SkipProgram leaves the binary that the host has in place: a new one comes only after a smoke test (rule R13.11).
 	SkipProgram bool
+	// KeepRunning: without a Revision, the pod is not restarted even if the node has moved (rule R5.5).
+	KeepRunning bool
 }
 
 // folder is one on the host, below Resources, with all of its files.

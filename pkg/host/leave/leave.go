@@ -2,7 +2,6 @@ package leave
 
 import (
 	"context"
-	"slices"
 	"strconv"
 	"time"
 
@@ -21,6 +20,7 @@ type Config struct {
 	Revision, Manifest string
 	// Serve is how long etcd goes on if another revision replaces the pod. The kubelet would take 10 s to start that one anyway.
 	Serve time.Duration
+	Peers Peers
 }
 
 // Run returns when etcd may be stopped.
@@ -28,7 +28,7 @@ func Run(ctx context.Context, client *etcdclient.Client, c Config) error {
 	served := time.After(c.Serve)
 	handing, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	err := handOver(handing, client, c.Endpoint)
+	_, err := c.Peers.HandOver(handing, client, c.Endpoint)
 	own, unknown := strconv.Atoi(c.Revision)
 	next, missing := install.ReadRevision(c.Manifest)
 	if unknown != nil || missing != nil || next == own {
@@ -40,28 +40,4 @@ func Run(ctx context.Context, client *etcdclient.Client, c Config) error {
 	case <-ctx.Done():
 	}
 	return err
-}
-
-// handOver moves leadership to a healthy voter, if the member leads.
-func handOver(ctx context.Context, client *etcdclient.Client, endpoint string) error {
-	self, status, err := client.Status(ctx, endpoint)
-	if err != nil || status.Leader != self.Member {
-		return err
-	}
-	list, err := client.MemberList(ctx, []string{endpoint})
-	if err != nil {
-		return err
-	}
-	probes, err := client.Probe(ctx, list)
-	if err != nil {
-		return err
-	}
-	// A voter that answers has all that was acknowledged before it was asked.
-	i := slices.IndexFunc(probes, func(p etcdclient.Probe) bool {
-		return p.ID != self.Member && p.Err == nil && !p.Corrupt.Holds() && !p.Learner
-	})
-	if i < 0 {
-		return nil
-	}
-	return client.MoveLeader(ctx, etcdclient.Change{Endpoints: []string{endpoint}, Judged: list.Judged(), Through: self.Member}, probes[i].ID)
 }

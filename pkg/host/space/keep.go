@@ -7,12 +7,12 @@ import (
 	"io"
 	"log/slog"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/defrag"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/leave"
 )
 
 const (
@@ -39,12 +39,15 @@ type Config struct {
 	// Now is the clock by which compactions are paced.
 	Now func() time.Time
 	Log io.Writer
+	// Peers says who can take over leadership before a defragmentation.
+	Peers leave.Peers
 }
 
 // keeper frees space for the member at an endpoint on this host.
 type keeper struct {
 	client      *etcdclient.Client
 	endpoint    string
+	peers       leave.Peers
 	diskFree    func(context.Context) (int64, error)
 	now         func() time.Time
 	log         *slog.Logger
@@ -67,7 +70,7 @@ func Keep(ctx context.Context, files etcdclient.TLSFiles, endpoint string, log i
 func Run(ctx context.Context, c Config) {
 	k := &keeper{
 		client: etcdclient.New(etcdclient.Config{TLS: c.TLS}), endpoint: c.Endpoint, diskFree: c.DiskFree, now: c.Now,
-		log: slog.New(slog.NewTextHandler(c.Log, nil)),
+		peers: c.Peers, log: slog.New(slog.NewTextHandler(c.Log, nil)),
 	}
 	defer k.client.Close()
 	for ctx.Err() == nil {
@@ -190,8 +193,11 @@ func (k *keeper) defragment(ctx context.Context, list *etcdclient.MemberList, le
 	}
 	self := list.AnsweredBy
 	change := etcdclient.Change{Endpoints: []string{k.endpoint}, Judged: list.Judged(), Through: self}
-	if other := slices.IndexFunc(list.Members, func(m etcdclient.Member) bool { return m.ID != self && !m.Learner }); leader == self && other >= 0 {
-		return k.client.MoveLeader(ctx, change, list.Members[other].ID)
+	if leader == self {
+		// If no other voter reaches all, it stays the leader. etcd accepts no writes anyway.
+		if asked, err := k.peers.HandOver(ctx, k.client, k.endpoint); asked || err != nil {
+			return err
+		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()

@@ -29,6 +29,8 @@ type Cluster struct {
 	Endpoints []string `json:"endpoints"`
 	// Former are those from before a restore on this host. Another restored cluster may live there.
 	Former []string `json:"former,omitempty"`
+	// Arbiters are the names of the members that get leadership last.
+	Arbiters []string `json:"arbiters,omitempty"`
 }
 
 // ToAsk returns the endpoints that a start asks. Until a restored cluster has three members, the hosts from before

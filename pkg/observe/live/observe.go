@@ -76,6 +76,7 @@ func (l *observation) readCaches() {
 	o.ControlPlaneMachineSet = single(l, l.controlPlaneMachineSet)
 	o.Bootstrap = single(l, l.bootstrap)
 	o.Endpoints = single(l, l.endpoints)
+	o.OpenCalls = new(single(l, l.openCalls))
 	o.Budget = single(l, l.budget)
 	o.Machines = list(l, l.machines)
 	l.readClusterAPI()

@@ -18,7 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
-// Config is what an Observer is made from. All but Dynamic, AskHost, OperatorVersion, GuardOutdated and Memory must be set.
+// Config is what an Observer is made from. All but Dynamic, AskHost, AskLinks, OperatorVersion, GuardOutdated and Memory must be set.
 type Config struct {
 	Kubernetes        kubernetes.Interface
 	OpenShiftConfig   configclient.Interface
@@ -29,6 +29,8 @@ type Config struct {
 	Dynamic dynamic.Interface
 	// AskHost asks a host why its etcd is down, and how much room its disk has. Nil: no host is asked.
 	AskHost AskHost
+	// AskLinks asks which member reaches which. Nil: links are not observed, and healthy members count as linked.
+	AskLinks AskLinks
 	// Clock also counts how long something was observed, so it should have a monotonic reading, as clock.RealClock has.
 	Clock clock.Clock
 	// OperatorVersion is the version that the operator ships, which ClusterOperator etcd must report (rule R7.5); empty
@@ -46,6 +48,7 @@ type Observer struct {
 	Config
 	caches
 	attendance *attendance
+	lastLinks  *lastLinks
 	// configs are the ConfigMaps config-<revision> that API servers run; they never change.
 	configs  map[string]*corev1.ConfigMap
 	onChange func()
@@ -56,13 +59,13 @@ func New(config Config) *Observer {
 	if config.Memory == nil {
 		config.Memory = observe.NewMemory(config.Clock.Now)
 	}
-	o := &Observer{Config: config, onChange: func() {}}
+	o := &Observer{Config: config, onChange: func() {}, lastLinks: &lastLinks{}}
 	o.caches, o.attendance = o.newCaches(), newAttendance(o)
 	return o
 }
 
 // OnChange registers changed. It is called when an object changes in something that a Snapshot holds or the operator obeys, when a
-// cache begins or ceases to know its objects, and when a voter that served is gone.
+// cache begins or ceases to know its objects, when a voter that served is gone, and when a link breaks or heals.
 // Heartbeats and other changes that carry no fact call nobody. changed must return quickly; call OnChange once, before Start.
 func (o *Observer) OnChange(changed func()) { o.onChange = changed }
 
@@ -70,6 +73,9 @@ func (o *Observer) OnChange(changed func()) { o.onChange = changed }
 // cache does not know yet is unknown.
 func (o *Observer) Start(ctx context.Context) {
 	o.attendance.ctx = ctx
+	if o.AskLinks != nil {
+		go o.watchLinks(ctx)
+	}
 	for _, c := range o.all {
 		go c.run(ctx)
 	}

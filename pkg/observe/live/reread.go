@@ -84,6 +84,7 @@ func recall(seen, judged *facts.Snapshot) {
 		before := lasted[m.ID]
 		m.UnhealthyFor, m.StalledFor, m.UnclaimedFor = before.UnhealthyFor, before.StalledFor, before.UnclaimedFor
 	}
+	seen.Links = judged.Links
 	if !seen.Desired.Known() {
 		seen.Desired = judged.Desired
 	}

@@ -39,6 +39,7 @@ type caches struct {
 	machines, clusterAPI   *cached[machinev1beta1.Machine]
 	nodes                  []*cached[corev1.Node]
 	bootstrap, endpoints   *cached[corev1.ConfigMap]
+	openCalls              *cached[corev1.ConfigMap]
 	pods                   *cached[corev1.Pod]
 	budget                 *cached[policyv1.PodDisruptionBudget]
 	etcdBackups            *cached[operatorv1alpha1.EtcdBackup]
@@ -112,6 +113,8 @@ func (o *Observer) newCaches() caches {
 		})
 	c.endpoints = newCached(o, &c, "ConfigMap etcd-endpoints", corev1.SchemeGroupVersion.WithResource("configmaps"), byName("etcd-endpoints"),
 		core.ConfigMaps(etcdNamespace), func(m *corev1.ConfigMap) any { return [...]any{m.Data, m.Annotations[bootstrapAddress]} })
+	c.openCalls = newCached(o, &c, "ConfigMap "+observe.OpenCallsName, corev1.SchemeGroupVersion.WithResource("configmaps"),
+		byName(observe.OpenCallsName), core.ConfigMaps(etcdNamespace), func(m *corev1.ConfigMap) any { return m.Data })
 	c.pods = newCached(o, &c, "pods of etcd, its guards and installers", corev1.SchemeGroupVersion.WithResource("pods"), byLabel("app in (etcd,guard,installer)"),
 		core.Pods(etcdNamespace), func(p *corev1.Pod) any {
 			// A pod of etcd is read together with its Node, an installer pod with the status of its Node.

@@ -23,6 +23,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -100,7 +101,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	r := reconciler{
-		controller: c, now: now, leaves: leaves, revisions: map[string]*corev1.ConfigMap{},
+		controller: c, now: now, leaves: leaves, etcd: p.Etcd, revisions: map[string]*corev1.ConfigMap{},
 		broken: map[string]error{}, faults: map[string]error{}, good: map[string]bool{}, complete: map[string]string{},
 	}
 	r.run(ctx, p)
@@ -143,6 +144,7 @@ type reconciler struct {
 	pass.Result
 	now    time.Time
 	leaves []leaf
+	etcd   observe.Etcd
 
 	// secrets and configMaps are what openshift-etcd has, by name.
 	secrets    map[string]*corev1.Secret

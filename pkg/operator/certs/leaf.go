@@ -81,6 +81,8 @@ type leaf struct {
 	secret, node string
 	// hosts are the names and addresses of a member; none if its Node has no address.
 	hosts []string
+	// kept are further addresses of a new certificate, at which peers or clients may still expect the member.
+	kept []string
 	// takenBy is another node whose certificate has the same Secret; empty for none.
 	takenBy string
 }
@@ -140,7 +142,7 @@ func (r *reconciler) factsOfLeaf(leaf *leaf, known map[certificates.CA]*x509.Cer
 	f.Good, f.Issuer, f.Until = true, issuerOf(certificate, known), certificate.NotAfter
 	// People ask for a new certificate by changing this annotation.
 	asked := secret.Annotations[certrotation.CertificateNotAfterAnnotation]
-	f.LacksAddress = leaf.hosts != nil && !slices.Equal(leaf.hosts, hostsIn(certificate))
+	f.LacksAddress = leaf.hosts != nil && !containsAll(hostsIn(certificate), leaf.hosts)
 	f.Asked = asked != "" && asked != f.Until.Format(time.RFC3339) || f.LacksAddress
 	return f
 }
@@ -170,7 +172,9 @@ func (r *reconciler) certificate(ctx context.Context, leaf *leaf, from *crypto.C
 	wanted := r.draft(leaf.secret)
 	if from != nil {
 		klog.FromContext(ctx).Info("Issuing a certificate", "secret", leaf.secret, "signer", from.Config.Certs[0].Subject.CommonName, "fault", r.faults[leaf.secret])
-		data, err := leaf.issue(from, r.now)
+		next := *leaf
+		next.kept = r.listedAddresses(leaf)
+		data, err := next.issue(from, r.now)
 		if err != nil {
 			r.Fail(fmt.Errorf("issue the certificate for Secret %s: %w", leaf.secret, err))
 			return false
@@ -181,6 +185,33 @@ func (r *reconciler) certificate(ctx context.Context, leaf *leaf, from *crypto.C
 	delete(wanted.Annotations, goneAnnotation)
 	describe(wanted, certrotation.CertificateTypeTarget, leaf.description)
 	return r.save(ctx, wanted)
+}
+
+// listedAddresses returns the addresses that the member list has for the member of a leaf's node (rule R5.5). Without a list,
+// it may still name any address of the present certificate.
+func (r *reconciler) listedAddresses(l *leaf) (addresses []string) {
+	if l.node == "" {
+		return nil
+	}
+	if !r.etcd.MemberList.Holds() {
+		if secret := r.secrets[l.secret]; secret != nil {
+			if present, err := crypto.CertsFromPEM(secret.Data[corev1.TLSCertKey]); err == nil {
+				return hostsIn(present[0])
+			}
+		}
+		return nil
+	}
+	for _, m := range r.etcd.Members {
+		if m.Name != l.node {
+			continue
+		}
+		// A URL that cannot be read is reported by the observer.
+		listed, _ := facts.PeerAddresses(m.Name, slices.Concat(m.PeerURLs, m.ClientURLs))
+		for _, address := range listed {
+			addresses = append(addresses, address.String())
+		}
+	}
+	return addresses
 }
 
 func (l *leaf) usages() []x509.ExtKeyUsage {
@@ -210,10 +241,15 @@ func (l *leaf) check(secret *corev1.Secret, known map[certificates.CA]*x509.Cert
 		}
 	}
 	// One that lacks a new address is good until its turn comes. If a former address is gone, nobody may reach the member by it.
-	if l.hosts != nil && slices.ContainsFunc(hostsIn(pair.Leaf), func(host string) bool { return !slices.Contains(l.hosts, host) }) {
+	// An old address alone is no reason for another one: the host may still open its connections from there.
+	if has := hostsIn(pair.Leaf); l.hosts != nil && !containsAll(l.hosts, has) && !containsAll(has, l.hosts) {
 		return nil, errOtherHosts
 	}
 	return pair.Leaf, nil
+}
+
+func containsAll(hosts, wanted []string) bool {
+	return !slices.ContainsFunc(wanted, func(host string) bool { return !slices.Contains(hosts, host) })
 }
 
 // issue makes a key and a certificate.
@@ -235,7 +271,8 @@ func (l *leaf) sign(signer *crypto.CA, public gocrypto.PublicKey, now time.Time,
 	}
 	if l.hosts != nil {
 		template.Subject = pkix.Name{CommonName: l.hosts[0]}
-		template.IPAddresses, template.DNSNames = crypto.IPAddressesDNSNames(l.hosts)
+		hosts := slices.Compact(slices.Sorted(slices.Values(slices.Concat(l.hosts, l.kept))))
+		template.IPAddresses, template.DNSNames = crypto.IPAddressesDNSNames(hosts)
 	}
 	if ca := signer.Config.Certs[0]; ca.NotAfter.Before(template.NotAfter) {
 		template.NotAfter = ca.NotAfter

@@ -124,7 +124,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass) error {
 		return c.etcd.MoveLeader(ctx, change, d.MoveLeaderTo)
 	}
 	// It may take minutes, and conditions are written meanwhile.
-	go c.defragment(ctx, change, facts.NewView(&p.Snapshot).Member(d.Member))
+	go c.defragment(ctx, p, change)
 	return nil
 }
 
@@ -137,20 +137,22 @@ func (c *controller) waitForBackup(member string) {
 	c.memory.stop(reason.Finding{Reason: reason.DefragmentationWaitsForBackup, Subject: member}, shortPause)
 }
 
-func (c *controller) defragment(ctx context.Context, change etcdclient.Change, m *facts.HostedMember) {
+func (c *controller) defragment(ctx context.Context, p *pass.Pass, change etcdclient.Change) {
 	defer c.Source.AskForPass()
+	m := facts.NewView(&p.Snapshot).Member(change.Through)
 	ctx, cancel := context.WithTimeout(ctx, etcdclient.DatabaseTimeout(m.DatabaseBytes))
 	defer cancel()
 	began := c.Clock.Now()
 	c.Recorder.Event(eventAttempt, m.Label()+" is about to be defragmented")
-	err := c.etcd.Defragment(ctx, change)
+	err := pass.Calls{Operator: c.Operator, Etcd: c.etcd, Lease: c.lease}.Defragment(ctx, p, change, p.Defrag.Permit)
+	_, outdated := errors.AsType[pass.Outdated](err)
 	switch {
 	case err == nil:
 		c.memory.end()
 		c.Recorder.Event(eventSuccess, fmt.Sprintf("%s was defragmented in %s", m.Label(), c.Clock.Since(began).Round(time.Millisecond)))
 	case errors.Is(err, etcdclient.ErrDatabaseBeingRead) && c.memory.countWait():
 		c.waitForBackup(m.Label())
-	case errors.Is(err, etcdclient.ErrSetChanged):
+	case errors.Is(err, etcdclient.ErrSetChanged), errors.Is(err, pass.ErrLeaseNotFresh), outdated:
 		c.memory.leave()
 	default:
 		failure := reason.Finding{Reason: reason.DefragmentationFailed, Subject: m.Label(), Other: err.Error()}

@@ -79,11 +79,12 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if d.Budget == guard.SetBudget || reshape {
-		if err := c.MayWrite(ctx); err != nil {
+		_, err := hedged(ctx, func(ctx context.Context) (struct{}, error) { return struct{}{}, c.MayWrite(ctx) })
+		if err != nil {
 			r.Fail(err)
 			return
 		}
-		live, err := c.budget.read(ctx)
+		live, err := hedged(ctx, c.budget.read)
 		if err != nil {
 			r.Fail(err)
 			return

@@ -11,6 +11,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -28,6 +29,14 @@ func (c *controller) changeGuard(ctx context.Context, decided guard.Pod, now *pa
 	if verdict.Action == guard.PodCreate {
 		c.create(ctx, verdict, now, r)
 		return
+	}
+	if hosts, _ := facts.NewView(&now.Snapshot).VoterOn(verdict.Node); hosts.Holds() &&
+		verdict.Reason != reason.GuardFinished && verdict.Reason != reason.SingleReplicaNeedsNoGuard {
+		// Without its guard, the voter can be drained unasked.
+		if err := pass.Permits(verdict.Permit, gate.Drain, gate.NewGuard); err != nil {
+			r.Fail(err)
+			return
+		}
 	}
 	for i := range now.Objects.Pods.Items {
 		if pod := &now.Objects.Pods.Items[i]; c.isSubject(pod, verdict) {

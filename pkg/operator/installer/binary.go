@@ -103,7 +103,7 @@ func (c *controller) clearBinaryPod(ctx context.Context, pod *corev1.Pod, r *pas
 		r.Fail(fmt.Errorf("node %s keeps its etcd-member, and no further host gets the new one; "+
 			"see `oc logs -n %s %s --all-containers`: %s",
 			pod.Spec.NodeName, namespace, pod.Name, strings.Join(observe.LastWords(pod), "; ")))
-		if later := finishedAt(pod).Add(installLimit); c.Clock.Now().Before(later) {
+		if later := observe.FinishedAt(pod).Add(installLimit); c.Clock.Now().Before(later) {
 			passBy(r, later)
 			return
 		}

@@ -77,6 +77,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	for i := range p.Rollout.Install {
 		r.Findings = append(r.Findings, pass.Say(p.Rollout.Install[i].Finding)...)
 	}
+	reportRestart(p, &r)
 	r.Progress = append(r.Findings, c.lines(p, &first)...)
 	r.Next = first.next
 	for _, s := range p.Snapshot.NodeStatuses {
@@ -176,11 +177,11 @@ func (c *controller) lines(p *pass.Pass, wanted *plan) []pass.Line {
 			continue
 		case isUnfinished(pod):
 			step = fmt.Sprintf("pod %s has been installing since %s", pod.Name, pod.CreationTimestamp.UTC().Format(time.RFC3339))
-		case hasSucceeded(pod) && running > 0 && running < latest && c.Clock.Since(finishedAt(pod)) >= startLimit:
+		case hasSucceeded(pod) && running > 0 && running < latest && c.Clock.Since(observe.FinishedAt(pod)) >= startLimit:
 			step = fmt.Sprintf("its kubelet has had the manifest since %s, and still reports the etcd pod of revision %d: restart the kubelet",
-				finishedAt(pod).UTC().Format(time.RFC3339), running)
+				observe.FinishedAt(pod).UTC().Format(time.RFC3339), running)
 		case hasSucceeded(pod):
-			step = "the etcd pod has been starting since " + finishedAt(pod).UTC().Format(time.RFC3339)
+			step = "the etcd pod has been starting since " + observe.FinishedAt(pod).UTC().Format(time.RFC3339)
 		case failuresOf(s, latest) > 0:
 			step = fmt.Sprintf("install %d failed, the next one starts after %s", s.LastFailedCount, observe.InstallPausedUntil(s, latest, c.Clock.Now()).UTC().Format(time.RFC3339))
 		default:

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -47,7 +48,7 @@ func (c *controller) isEvidence(p *pass.Pass, pod *corev1.Pod) bool {
 		return madeIn.ID == id
 	}
 	// The operator may be locked out by a restore that it cannot see, until the hosts have the restored certificates.
-	return c.Clock.Since(c.listUnknownSince) < listGrace || madeIn.ID == "" && c.Clock.Since(finishedAt(pod)) < resendInterval
+	return c.Clock.Since(c.listUnknownSince) < listGrace || madeIn.ID == "" && c.Clock.Since(observe.FinishedAt(pod)) < resendInterval
 }
 
 // clusterID is the ID of etcd's cluster as cluster.json has it; empty while it is unknown.

@@ -2,6 +2,7 @@ package installer
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,7 +16,8 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -66,9 +68,6 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 			// Its pod has the files that it needs. Until it is replaced, a restore takes the former operator's scripts.
 			continue
 		}
-		if membership.RestartWaits(view, node.Name) {
-			continue
-		}
 		wanted, err := c.hostPod(p, string(node.Name))
 		if err != nil {
 			r.Fail(err)
@@ -83,7 +82,7 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 			r.Fail(fmt.Errorf("install files on node %s: %s", node.Name, strings.Join(observe.LastWords(pods[i]), "; ")))
 			// Other files are tried at once: after a change of address, the old ones were what failed.
 			same := pods[i].Annotations[filesAnnotation] == wanted.Annotations[filesAnnotation]
-			if later := finishedAt(pods[i]).Add(retryFiles); same && c.Clock.Now().Before(later) {
+			if later := observe.FinishedAt(pods[i]).Add(retryFiles); same && c.Clock.Now().Before(later) {
 				passBy(r, later)
 				continue
 			}
@@ -93,6 +92,7 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 			passBy(r, c.Clock.Now().Add(judgeAgain))
 			return
 		}
+		bringOnlyFiles(wanted, rollout.RestartWithFiles(view, node.Name))
 		err = c.replace(ctx, wanted)
 		r.Fail(err)
 		r.Again = err == nil
@@ -119,6 +119,11 @@ func isOld(p *pass.Pass, last, wanted *corev1.Pod) bool {
 		return true
 	}
 	list := wanted.Annotations[clusterAnnotation]
+	var known start.Cluster
+	if json.Unmarshal([]byte(last.Annotations[clusterAnnotation]), &known) == nil && list != "" &&
+		!slices.Equal(known.Arbiters, arbiters(&p.Snapshot)) {
+		return true
+	}
 	return list != "" && last.Annotations[clusterAnnotation] != list &&
 		!slices.ContainsFunc(facts.NewView(&p.Snapshot).SortedMembers, func(m *facts.HostedMember) bool {
 			return string(m.NodeName) == wanted.Spec.NodeName && m.Started &&
@@ -147,8 +152,6 @@ func recordLabels(app string) map[string]string {
 func (c *controller) replace(ctx context.Context, wanted *corev1.Pod) error {
 	wanted.Name = filesName(wanted)
 	wanted.Labels = recordLabels(appFiles)
-	wanted.Spec.InitContainers = nil
-	wanted.Spec.Containers[0].Args = append(wanted.Spec.Containers[0].Args, skipBinary)
 	if err := c.MayWrite(ctx); err != nil {
 		return err
 	}

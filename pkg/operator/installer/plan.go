@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -53,6 +54,8 @@ type installerPod struct {
 	Name     string
 	// Down: the voter on the node was down before.
 	Down bool
+	// Permit is the gate's. With the purpose NewAddress, the pod restarts etcd and brings no revision.
+	Permit gate.Permit
 }
 
 type event struct{ Reason, Message string }
@@ -79,6 +82,7 @@ func planFrom(p *pass.Pass, now time.Time) plan {
 	for i := range w.Statuses {
 		w.install(&w.Statuses[i])
 	}
+	w.restartMoved(&p.Snapshot)
 	w.deleteLeftovers()
 	return w.plan
 }
@@ -118,7 +122,7 @@ func (w *planner) staysDown(s *operatorv1.NodeStatus) bool {
 	if !hasSucceeded(pod) || pod.Annotations[downAnnotation] == "" || w.runningRevision(s.NodeName) != s.TargetRevision || w.readyRevision(s.NodeName) > 0 {
 		return false
 	}
-	if late := finishedAt(pod).Add(startLimit); w.now.Before(late) {
+	if late := observe.FinishedAt(pod).Add(startLimit); w.now.Before(late) {
 		w.passAt(late)
 		return false
 	}
@@ -172,11 +176,12 @@ func (w *planner) install(s *operatorv1.NodeStatus) {
 	name := nameOf(s, w.latest)
 	switch pod := w.pod(name); {
 	case pod == nil:
-		w.Create = append(w.Create, installerPod{Node: s.NodeName, Revision: w.latest, Name: name, Down: permission.Reason == reason.VoterIsDownAnyway})
+		down := permission.Reason == reason.VoterIsDownAnyway
+		w.Create = append(w.Create, installerPod{Node: s.NodeName, Revision: w.latest, Name: name, Down: down, Permit: permission.Permit})
 	case isUnfinished(pod):
 		w.passAt(w.now.Add(judgeAgain))
 	case hasSucceeded(pod) && !isFormer(w.pod("etcd-"+s.NodeName), pod):
-		if late := finishedAt(pod).Add(startLimit); w.now.Before(late) {
+		if late := observe.FinishedAt(pod).Add(startLimit); w.now.Before(late) {
 			w.passAt(late)
 		} else if pod.DeletionTimestamp == nil {
 			w.Delete = append(w.Delete, name)
@@ -187,7 +192,7 @@ func (w *planner) install(s *operatorv1.NodeStatus) {
 // isFormer: the kubelet still reports the etcd pod from before an install. It has the manifest, and to write that again would
 // change nothing. A pod that began later is from another manifest, which somebody put there.
 func isFormer(etcd, installer *corev1.Pod) bool {
-	return etcd != nil && etcd.CreationTimestamp.Time.Before(finishedAt(installer))
+	return etcd != nil && etcd.CreationTimestamp.Time.Before(observe.FinishedAt(installer))
 }
 
 // isReplacing: the manifest of the target revision was written a moment ago, and the kubelet has not replaced the pod yet.
@@ -200,7 +205,7 @@ func (w *planner) isReplacing(s *operatorv1.NodeStatus) bool {
 	if !hasSucceeded(pod) || w.runningRevision(s.NodeName) == s.TargetRevision {
 		return false
 	}
-	late := finishedAt(pod).Add(startLimit)
+	late := observe.FinishedAt(pod).Add(startLimit)
 	w.passAt(late)
 	return w.now.Before(late)
 }
@@ -232,7 +237,7 @@ func (w *planner) deleteLeftovers() {
 }
 
 func (w *planner) isAllowed(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(w.Statuses, func(s operatorv1.NodeStatus) bool {
+	return pod.Name == w.restartPod() || slices.ContainsFunc(w.Statuses, func(s operatorv1.NodeStatus) bool {
 		answer := w.permission(s.NodeName).Answer
 		return nameOf(&s, w.latest) == pod.Name && (answer == rollout.MayStart || answer == rollout.MayGoOn || w.isFinishing(pod))
 	})
@@ -313,14 +318,4 @@ func isUnfinished(pod *corev1.Pod) bool {
 
 func hasSucceeded(pod *corev1.Pod) bool {
 	return pod != nil && pod.Status.Phase == corev1.PodSucceeded
-}
-
-func finishedAt(pod *corev1.Pod) time.Time {
-	finished := pod.CreationTimestamp.Time
-	for _, c := range pod.Status.ContainerStatuses {
-		if c.State.Terminated != nil && c.State.Terminated.FinishedAt.After(finished) {
-			finished = c.State.Terminated.FinishedAt.Time
-		}
-	}
-	return finished
 }

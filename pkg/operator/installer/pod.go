@@ -15,6 +15,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/bindata"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/install"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
@@ -41,6 +42,9 @@ var bundleKeys = []string{"server-ca-bundle.crt", "metrics-ca-bundle.crt"}
 
 // installer returns the pod that puts a revision on a node. First it tries that revision's etcd there (rule R13.6).
 func (c *controller) installer(p *pass.Pass, w installerPod) (*corev1.Pod, error) {
+	if err := pass.Permits(w.Permit, gate.Install, gate.NewAddress); err != nil {
+		return nil, err
+	}
 	if c.isOfFormerOperator(int(w.Revision)) {
 		return nil, fmt.Errorf("revision %d was created by the stock operator, and is not installed: node %s gets the next revision", w.Revision, w.Node)
 	}
@@ -49,6 +53,10 @@ func (c *controller) installer(p *pass.Pass, w installerPod) (*corev1.Pod, error
 		return nil, err
 	}
 	pod.Name = w.Name
+	if w.Permit.Purpose() == gate.NewAddress {
+		bringOnlyFiles(pod, w.Permit)
+		return pod, nil
+	}
 	if w.Down {
 		pod.Annotations[downAnnotation] = "true"
 	}
@@ -152,6 +160,7 @@ func (c *controller) hostPod(p *pass.Pass, node string) (*corev1.Pod, error) {
 // clusterFile is what a member without data starts with; empty while the members are not known.
 func clusterFile(p *pass.Pass) (string, error) {
 	cluster := start.Cluster{ID: clusterID(p)}
+	cluster.Arbiters = arbiters(&p.Snapshot)
 	for _, m := range p.Etcd.Members {
 		if !m.Learner {
 			cluster.Endpoints = append(cluster.Endpoints, m.ClientURLs...)
@@ -163,6 +172,17 @@ func clusterFile(p *pass.Pass) (string, error) {
 	slices.Sort(cluster.Endpoints)
 	content, err := json.Marshal(cluster)
 	return string(content), err
+}
+
+// arbiters returns the names of the arbiter nodes, in order.
+func arbiters(s *facts.Snapshot) (names []string) {
+	for _, node := range s.Nodes {
+		if node.Arbiter {
+			names = append(names, string(node.Name))
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 // AddFacts adds to a Snapshot that a node without its certificates is not fit for an install. A host that has run etcd has its

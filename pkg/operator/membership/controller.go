@@ -1,7 +1,6 @@
 package membership
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +10,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -27,11 +27,12 @@ const (
 
 type controller struct {
 	*pass.Operator
-	etcd *etcdclient.Client
-	// lease returns nil when this process holds the leader lease, as a live read says.
-	lease func(context.Context) error
-
+	calls pass.Calls
 	doubt doubt
+	quiet quietSince
+	// keptLeadership is the last member that failed to transfer leadership before its removal, and failedAt when.
+	keptLeadership facts.MemberID
+	failedAt       time.Time
 	// changedAt is when the last change was answered: a pass that began before shows the member list from before.
 	changedAt time.Time
 	// refused are the reasons why members are not removed, by Machine, and existing the peer URLs that a member has already:
@@ -41,7 +42,7 @@ type controller struct {
 
 // New returns the controller, which changes etcd's members through a client while lease returns nil.
 func New(o *pass.Operator, etcd *etcdclient.Client, lease func(context.Context) error) pass.Controller {
-	c := &controller{Operator: o, etcd: etcd, lease: lease, refused: news{}, existing: news{}}
+	c := &controller{Operator: o, calls: pass.Calls{Operator: o, Etcd: etcd, Lease: lease}, quiet: quietSince{}, refused: news{}, existing: news{}}
 	return pass.Controller{Name: Name, Act: c.act}
 }
 
@@ -50,6 +51,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	c.doubt.see(&p.Snapshot, c.Clock.Now())
 	r := pass.Result{Unread: isUnread(p.Membership.Reason)}
 	wait := c.carryOut(ctx, p, &r)
+	c.ruleOut(ctx, p, &r)
 	r.Findings = findings(p, wait)
 	if !r.Unread {
 		r.Progress = progress(p, wait)
@@ -66,7 +68,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result) (wait reason.Finding) {
 	d := &p.Membership
 	switch {
-	case d.Action == membership.Wait:
+	case d.Action == membership.Wait && d.MoveLeaderTo == 0:
 		return reason.Finding{}
 	case p.Snapshot.ObservedAt.Before(c.changedAt):
 		r.Again = true
@@ -75,8 +77,17 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 		r.Next = c.doubt.secondListAt()
 		return waitFor(d, reason.ChangeOutcomeUnknown)
 	}
-	through := voterToAsk(facts.NewView(&p.Snapshot), d)
-	if through == 0 && d.Action == membership.PromoteLearner {
+	view := facts.NewView(&p.Snapshot)
+	change := etcdclient.Change{Endpoints: p.Endpoints, Judged: etcdclient.Judged{ClusterID: d.ClusterID, Digest: d.MemberDigest}}
+	// After a transfer that failed, etcd elects a leader by itself, unless that could leave a voter out (rule R6.7).
+	if d.MoveLeaderTo != 0 && (c.keptLeadership != d.Member || !gate.AnyCanLead(view, view.Member(d.Member))) {
+		return c.moveLeader(ctx, p, change, r)
+	}
+	if d.Action == membership.Wait {
+		return reason.Finding{}
+	}
+	change.Through = voterToAsk(view, d)
+	if change.Through == 0 && d.Action == membership.PromoteLearner {
 		return waitFor(d, reason.LeaderUnknown)
 	}
 	now, err := c.Confirm(ctx, p)
@@ -86,20 +97,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 	if err != nil {
 		return postpone(d, err, r)
 	}
-	change := etcdclient.Change{
-		Endpoints: p.Endpoints, Through: through,
-		Judged: etcdclient.Judged{ClusterID: d.ClusterID, Digest: d.MemberDigest},
-	}
-	if d.Action == membership.RemoveMember && d.MoveLeaderTo != 0 {
-		if err := c.moveLeader(ctx, change, d); err != nil {
-			return c.conclude(ctx, p, err, r)
-		}
-		// That may have taken seconds.
-		if err := cmp.Or(c.MayWrite(ctx), c.CheckAge(p)); err != nil {
-			return postpone(d, err, r)
-		}
-	}
-	return c.conclude(ctx, p, c.send(ctx, func(ctx context.Context) error { return c.change(ctx, change, d) }), r)
+	return c.conclude(ctx, p, c.change(ctx, p, change, &now.Membership), r)
 }
 
 // same reports whether two decisions are to make the same change.
@@ -121,46 +119,51 @@ func postpone(d *membership.Decision, err error, r *pass.Result) (wait reason.Fi
 	return wait
 }
 
-var errNotFresh = errors.New("the leader lease is not confirmed")
-
-// send makes one call that changes something, within 5 s and only with a fresh lease (rule R10.2).
-func (c *controller) send(ctx context.Context, call func(context.Context) error) error {
-	ctx, cancel := context.WithTimeout(ctx, etcdclient.WriteTimeout)
-	defer cancel()
-	if err := c.lease(ctx); err != nil {
-		return fmt.Errorf("%w: %w", errNotFresh, err)
+// moveLeader asks the subject of a removal to transfer leadership. A later pass removes it: with another leader, other
+// voters may be healthy (rule R21.3).
+func (c *controller) moveLeader(ctx context.Context, p *pass.Pass, change etcdclient.Change, r *pass.Result) (wait reason.Finding) {
+	d := &p.Membership
+	wait = waitFor(d, reason.WaitingForLeaderMove)
+	if c.keptLeadership == d.Member && c.Clock.Since(c.failedAt) < pass.Busy {
+		// Each attempt blocks writes for up to an election timeout.
+		return wait
 	}
-	return call(ctx)
-}
-
-// moveLeader asks the subject of a removal to hand over leadership: best effort, since etcd elects another leader by itself
-// (rule R6.7). It returns an error only when nothing may be sent.
-func (c *controller) moveLeader(ctx context.Context, change etcdclient.Change, d *membership.Decision) error {
+	now, err := c.Confirm(ctx, p)
+	if err == nil && (now.Membership.Member != d.Member || now.Membership.MoveLeaderTo != d.MoveLeaderTo) {
+		err = now.WhyNotConfirmed()
+	}
+	if err != nil {
+		return postpone(d, err, r)
+	}
 	change.Through = d.Member
-	err := c.send(ctx, func(ctx context.Context) error { return c.etcd.MoveLeader(ctx, change, d.MoveLeaderTo) })
+	err = c.calls.Send(ctx, func(ctx context.Context) error { return c.calls.Etcd.MoveLeader(ctx, change, d.MoveLeaderTo) })
 	switch {
-	case errors.Is(err, errNotFresh):
-		return err
+	case errors.Is(err, pass.ErrLeaseNotFresh):
+		return c.conclude(ctx, p, err, r)
 	case err != nil:
-		klog.FromContext(ctx).Error(err, "leadership was not transferred; continuing with the removal", "to", d.MoveLeaderTo)
+		klog.FromContext(ctx).Error(err, "leadership was not transferred", "from", d.Member, "to", d.MoveLeaderTo)
+		c.keptLeadership, c.failedAt = d.Member, c.Clock.Now()
 	default:
 		klog.FromContext(ctx).Info("leadership moved", "from", d.Member, "to", d.MoveLeaderTo)
 	}
-	return nil
+	c.changedAt, r.Again = c.Clock.Now(), true
+	return wait
 }
 
 // change lists the members once more, compares and writes.
-func (c *controller) change(ctx context.Context, change etcdclient.Change, d *membership.Decision) error {
+func (c *controller) change(ctx context.Context, p *pass.Pass, change etcdclient.Change, d *membership.Decision) error {
 	switch d.Action {
 	case membership.AddLearner:
-		_, err := c.etcd.AddLearner(ctx, change, []string{d.PeerURL})
-		return err
+		return c.calls.Send(ctx, func(ctx context.Context) error {
+			_, err := c.calls.Etcd.AddLearner(ctx, change, []string{d.PeerURL})
+			return err
+		})
 	case membership.PromoteLearner:
-		return c.etcd.Promote(ctx, change, d.Member)
+		return c.calls.Promote(ctx, p, change, d.Member)
 	case membership.RemoveMember:
-		return c.etcd.Remove(ctx, change, d.Member)
+		return c.calls.Remove(ctx, p, change, d.Permit)
 	case membership.UpdatePeerURL:
-		return c.etcd.UpdatePeerURL(ctx, change, d.Member, d.PeerURL)
+		return c.calls.Send(ctx, func(ctx context.Context) error { return c.calls.Etcd.UpdatePeerURL(ctx, change, d.Member, d.PeerURL) })
 	default:
 		return fmt.Errorf("carry out decision: %q is not a known action", d.Action)
 	}
@@ -179,13 +182,14 @@ func (c *controller) conclude(ctx context.Context, p *pass.Pass, err error, r *p
 		c.changedAt, r.Again = c.Clock.Now(), true
 		c.record(p, d.Machine, eventOf[d.Action], d.Message())
 		return reason.Finding{}
-	case errors.Is(err, errNotFresh):
+	case errors.Is(err, pass.ErrLeaseNotFresh):
 		log.Error(err, "membership change not sent")
 		return waitFor(d, reason.LeaseNotFresh)
 	case errors.Is(err, etcdclient.ErrOutcomeUnknown):
 		log.Error(err, "the outcome of the membership change is not known")
 		c.changedAt, r.Again = c.Clock.Now(), true
 		c.doubt.raise(c.changedAt)
+		clear(c.quiet)
 		c.record(p, d.Machine, eventOf[d.Action], d.Message()+"; the outcome is not known")
 		return waitFor(d, reason.ChangeOutcomeUnknown)
 	case errors.Is(err, etcdclient.ErrAlreadyExists):
@@ -205,8 +209,7 @@ func (c *controller) conclude(ctx context.Context, p *pass.Pass, err error, r *p
 			return wait
 		}
 	}
-	r.Fail(err)
-	return reason.Finding{}
+	return postpone(d, err, r)
 }
 
 // voterToAsk returns the member that a change is asked of: a healthy voter that is not its subject (rule R6), the leader if

@@ -12,8 +12,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 )
 
-// InFlight reports whether the next pass is due soon: something is not known, a member is not a healthy voter, a Machine is
-// going away, a revision is being installed, or the operator has something to do or to wait for.
+// InFlight reports whether the next pass is due soon: something is not known, a member is not a healthy voter, a link fails,
+// a call is open, a Machine is going away, a revision is being installed, or the operator has something to do or to wait for.
 func InFlight(d *decide.Decisions) bool {
 	return unseen(&d.Snapshot) || moving(&d.Snapshot) || unfinished(d)
 }
@@ -24,7 +24,8 @@ func unseen(s *facts.Snapshot) bool {
 }
 
 func moving(s *facts.Snapshot) bool {
-	return slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Learner || !m.IsHealthy() }) ||
+	return slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Learner || !m.IsHealthy() || m.OldAddress }) ||
+		slices.ContainsFunc(s.Links, func(l facts.Link) bool { return !l.Reaches.Holds() }) || len(s.OpenCalls) > 0 || s.OpenCallsUnknown ||
 		slices.ContainsFunc(s.Machines, func(m facts.Machine) bool { return m.Deleting }) ||
 		slices.ContainsFunc(s.NodeStatuses, func(n facts.NodeStatus) bool { return n.Target != 0 })
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	corelisters "k8s.io/client-go/listers/core/v1"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
@@ -38,6 +39,8 @@ type Operator struct {
 	}
 	// Cached has the ConfigMaps of openshift-etcd. It spares reading one live at each pass.
 	Cached corelisters.ConfigMapNamespaceLister
+	// CallRecord writes the ConfigMaps of openshift-etcd, for Calls. Without it no call is recorded.
+	CallRecord corev1client.ConfigMapInterface
 	// Recorder records events on the operator, MachineEvents those on Machines.
 	Recorder      events.Recorder
 	MachineEvents record.EventRecorder

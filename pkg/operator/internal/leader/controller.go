@@ -81,7 +81,14 @@ func (c *controller) move(ctx context.Context, p *pass.Pass) error {
 		change := etcdclient.Change{Endpoints: p.Endpoints, Judged: etcdclient.JudgedFrom(&p.Snapshot), Through: from}
 		err = c.etcd.MoveLeader(ctx, change, p.Leader.To)
 	}
-	if err != nil {
+	switch cut := p.Leader.Reason == reason.LeaderLeavesBrokenLink; {
+	case cut && err != nil:
+		c.Recorder.Warningf(eventFailed, "leadership may still be on %s, which has a broken link: %v", p.Leader.Subject, err)
+		return err
+	case cut:
+		c.Recorder.Event(eventMoved, p.Leader.Message())
+		return nil
+	case err != nil:
 		c.Recorder.Warningf(eventFailed, "leadership may still be on the slow disk of %s: %v", p.Leader.Subject, err)
 		return err
 	}
@@ -95,7 +102,7 @@ func (c *controller) move(ctx context.Context, p *pass.Pass) error {
 // conditions leave the measured times out: each change of a message is a write to the etcd that is slow.
 func conditions(p *pass.Pass, degraded, _ []pass.Line) []operatorv1.OperatorCondition {
 	var found []reason.Finding
-	if p.Leader.Reason != reason.LeaderNotSlow {
+	if p.Leader.Reason != reason.LeaderNotSlow && p.Leader.Reason != reason.LeaderLeavesBrokenLink {
 		found = append(found, p.Leader.Finding)
 	}
 	unknown := !p.Snapshot.MemberList.Holds()

@@ -1,0 +1,71 @@
+package live
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
+)
+
+// linkInterval is how often links are asked for between observations (rule R21.4).
+const linkInterval = 10 * time.Second
+
+// AskLinks returns a Link from each member to each other one. It takes no longer than the probe of a member.
+type AskLinks func(ctx context.Context, members []etcdclient.Member) []facts.Link
+
+// AskLinksWith asks hosts and members with a client certificate.
+func AskLinksWith(files etcdclient.TLSFiles) AskLinks {
+	return func(ctx context.Context, members []etcdclient.Member) []facts.Link {
+		return serve.AskLinks(ctx, members, files)
+	}
+}
+
+// lastLinks is what the last observation found.
+type lastLinks struct {
+	mu      sync.Mutex
+	members []etcdclient.Member
+	links   []facts.Link
+	at      time.Time
+}
+
+// askLinks begins to ask for the links between members, and returns a function that adds them to the observation.
+func (l *observation) askLinks(ctx context.Context, members []etcdclient.Member) (wait func()) {
+	if l.AskLinks == nil {
+		return func() {}
+	}
+	answer := make(chan []facts.Link, 1)
+	go func() { answer <- l.AskLinks(ctx, members) }()
+	return func() {
+		l.Etcd.Links, l.Etcd.LinksAsked = <-answer, true
+		last := l.lastLinks
+		last.mu.Lock()
+		defer last.mu.Unlock()
+		last.members, last.links, last.at = members, l.Etcd.Links, l.Clock.Now()
+	}
+}
+
+// watchLinks asks for an observation when a link breaks or heals, of which nothing else would tell. No fact is made of it.
+func (o *Observer) watchLinks(ctx context.Context) {
+	for wait := linkInterval; ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-o.Clock.After(wait):
+		}
+		last := o.lastLinks
+		last.mu.Lock()
+		members, links, at := last.members, last.links, last.at
+		last.mu.Unlock()
+		if wait = linkInterval - o.Clock.Since(at); wait > 0 {
+			continue
+		}
+		wait = linkInterval
+		if !slices.EqualFunc(links, o.AskLinks(ctx, members), func(a, b facts.Link) bool { return a.Reaches == b.Reaches }) {
+			o.onChange()
+		}
+	}
+}

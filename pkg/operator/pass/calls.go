@@ -1,0 +1,126 @@
+package pass
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"k8s.io/klog/v2"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+)
+
+// callsManager is the field manager of the record of open calls.
+const callsManager = "etcd-open-calls"
+
+// ErrLeaseNotFresh says that a call was not sent, because this process is not known to hold the leader lease.
+var ErrLeaseNotFresh = errors.New("the leader lease is not confirmed")
+
+// Calls is the operator's only way to change who votes, or to stop a voter through etcd's API. It takes a voter away only
+// with the gate's Permit (rule R21.1), and records each call before it sends it (rule R10.6).
+type Calls struct {
+	Operator *Operator
+	Etcd     *etcdclient.Client
+	// Lease returns nil if a live read says that this process holds the leader lease.
+	Lease func(context.Context) error
+}
+
+// Send makes one call that changes something, within 5 s and only with a fresh lease (rule R10.2).
+func (c Calls) Send(ctx context.Context, call func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, etcdclient.WriteTimeout)
+	defer cancel()
+	if err := c.Lease(ctx); err != nil {
+		return fmt.Errorf("%w: %w", ErrLeaseNotFresh, err)
+	}
+	return call(ctx)
+}
+
+// Promote gives a learner its vote.
+func (c Calls) Promote(ctx context.Context, p *Pass, change etcdclient.Change, learner facts.MemberID) error {
+	return c.recorded(ctx, p, facts.CallPromote, learner, func(ctx context.Context) error {
+		return c.Etcd.Promote(ctx, change, learner)
+	})
+}
+
+// Remove removes the member of a Permit.
+func (c Calls) Remove(ctx context.Context, p *Pass, change etcdclient.Change, permit gate.Permit) error {
+	if err := Permits(permit, gate.Removal, gate.Repair); err != nil {
+		return err
+	}
+	return c.recorded(ctx, p, facts.CallRemove, permit.Member(), func(ctx context.Context) error {
+		return c.Etcd.Remove(ctx, change, permit.Member())
+	})
+}
+
+// Defragment defragments the member of a Permit, which takes as long as ctx allows.
+func (c Calls) Defragment(ctx context.Context, p *Pass, change etcdclient.Change, permit gate.Permit) error {
+	if err := Permits(permit, gate.Defragmentation); err != nil {
+		return err
+	}
+	change.Through = permit.Member()
+	return c.recorded(ctx, p, facts.CallDefragment, permit.Member(), func(context.Context) error {
+		return c.Etcd.Defragment(ctx, change)
+	})
+}
+
+// Permits returns an error unless the gate has granted a Permit for one of some purposes.
+func Permits(permit gate.Permit, purposes ...gate.Purpose) error {
+	if !slices.Contains(purposes, permit.Purpose()) {
+		return fmt.Errorf("the gate has not permitted %s, so nothing was done; this is a bug in the operator", purposes[0])
+	}
+	return nil
+}
+
+// recorded checks the lease after it has written the record. So a deposed operator either sends nothing, or its successor
+// knows what may still arrive.
+func (c Calls) recorded(ctx context.Context, p *Pass, kind facts.CallKind, m facts.MemberID, send func(context.Context) error) error {
+	key, value := observe.OpenCallEntry(facts.OpenCall{Kind: kind, ClusterID: p.Snapshot.ClusterID, Member: m})
+	wasOpen := false
+	err := c.edit(ctx, func(data map[string]string) {
+		wasOpen = data[key] == value
+		data[key] = value
+	})
+	if err != nil {
+		return err
+	}
+	if err = c.Operator.CheckAge(p); err == nil {
+		err = c.Send(ctx, send)
+	}
+	// A removal or promotion that was made shows in the member list. No answer says anything about an earlier attempt.
+	if wasOpen || errors.Is(err, etcdclient.ErrOutcomeUnknown) || err == nil && kind != facts.CallDefragment {
+		return err
+	}
+	if left := c.edit(ctx, func(data map[string]string) { delete(data, key) }); left != nil {
+		klog.FromContext(ctx).Error(left, "a call that was answered stays recorded until it is ruled out", "call", key)
+	}
+	return err
+}
+
+// Forget deletes the entries of the record that can no longer land, by their keys and values.
+func (c Calls) Forget(ctx context.Context, entries map[string]string) error {
+	return c.edit(ctx, func(data map[string]string) {
+		maps.DeleteFunc(data, func(key, value string) bool {
+			old, over := entries[key]
+			return over && old == value
+		})
+	})
+}
+
+func (c Calls) edit(ctx context.Context, change func(map[string]string)) error {
+	if c.Operator.CallRecord == nil {
+		return nil
+	}
+	_, err := c.Operator.WriteConfigMap(ctx, c.Operator.CallRecord, observe.OpenCallsName, callsManager,
+		func(existing map[string]string) (map[string]string, error) {
+			data := map[string]string{}
+			maps.Copy(data, existing)
+			change(data)
+			return data, nil
+		})
+	return err
+}
