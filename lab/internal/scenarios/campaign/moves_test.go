@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 )
 
 // movesOf returns the names of a walk's moves, as its file lists them.
@@ -47,6 +49,23 @@ func TestWorkOfTheOperatorMeetsLinksDrainsAndHolds(t *testing.T) {
 			if !met[[2]string{obstacle, work}] {
 				t.Errorf("%q never comes soon after %q", work, obstacle)
 			}
+		}
+	}
+}
+
+// Whatever can take a voter away asks the gate, so a new feature of that kind cannot stay out of the walk.
+func TestEachPurposeOfTheGateHasAMove(t *testing.T) {
+	var asked []gate.Purpose
+	for _, m := range moves() {
+		for _, name := range m.asks {
+			if asked = append(asked, gate.Purpose(name)); !slices.Contains(gate.Purposes, gate.Purpose(name)) {
+				t.Errorf("the move %q names the purpose %s, which the gate does not have", m.name, name)
+			}
+		}
+	}
+	for _, purpose := range gate.Purposes {
+		if !slices.Contains(asked, purpose) {
+			t.Errorf("no move makes the operator ask the gate for %s: add one to moves.go", purpose)
 		}
 	}
 }
