@@ -44,7 +44,8 @@ FULL_SEEDS ?= 1 2 3
 # With more in SHORT, .ci/run would exceed its hour on a new machine.
 # REPEATED is played with every one of FULL_SEEDS, the others with SEED.
 SHORT := replace-one dead-host restore
-FURTHER := operator-killed rotate-signer replace-three-at-once learner-host-dies two-drains-no-deadlock two-voters-left-no-drain
+FURTHER := operator-killed rotate-signer replace-three-at-once learner-host-dies two-drains-no-deadlock two-voters-left-no-drain \
+	broken-link new-host-reaches-only-the-leader new-address-waits short-fault-under-hold
 REPEATED := replace-one replace-created-first replace-three-at-once dead-host learner-host-dies operator-killed
 
 .PHONY: operator

@@ -12,10 +12,10 @@
   rule: R6.3
   about: a healthy voter is removed while one fewer than desired would remain
   changes: &one-fewer
-  - function: pkg/decide/membership.draft.replacementVotes
+  - function: pkg/decide/gate.question.replaced
     begin: |
-      p.Desired.Replicas--
-      defer func() { p.Desired.Replicas++ }()
+      q.Desired.Replicas--
+      defer func() { q.Desired.Replicas++ }()
   breaks: no healthy voter is removed that desired needs [I1 R6.3]
 - scenario: replace-one
   rule: R4.4
@@ -48,7 +48,7 @@
   changes: &all-at-once
   - function: pkg/decide/rollout.revisionNode.allowed
     begin: return MayStart
-  - function: pkg/decide/rollout.draft.otherVoterNode
+  - function: pkg/decide/gate.otherVoterNode
     begin: return ""
   breaks: a restart for a new revision leaves a quorum [I11 R8.2]
 - scenario: redeployment-during-replacement
@@ -60,8 +60,10 @@
   rule: R8.2
   about: voters count that have died
   changes:
-  - function: pkg/decide/rollout.draft.survivors
-    begin: return p.Voters, ""
+  - function: pkg/decide/gate.question.staysUp
+    begin: return true
+  - function: pkg/decide/gate.question.linked
+    begin: return reason.Finding{}
   breaks: "did not hold all the time"
 - scenario: lost-manifest
   rule: R13.4
@@ -88,7 +90,7 @@
   rule: R8.2
   about: the unsafe override restarts the only voter
   changes: &never-grows-back
-  - function: pkg/decide/rollout.draft.growsBack
+  - function: pkg/decide/gate.question.growsBack
     begin: return false
   breaks: restored-process
 - scenario: restore-with-moved-manifests
@@ -126,8 +128,10 @@
       if !p.Guarded(n.Node) {
         return false
       }
-  - function: pkg/decide/rollout.draft.survivors
-    begin: return p.Voters - 1, ""
+  - function: pkg/decide/gate.question.staysUp
+    begin: return true
+  - function: pkg/decide/gate.question.linked
+    begin: return reason.Finding{}
   breaks: "did not hold all the time"
 - scenario: rotate-signer
   rule: R14.3
@@ -250,7 +254,7 @@
   rule: R6.2
   about: a voter is removed while an install is in flight
   changes:
-  - function: pkg/decide/membership.draft.installInFlight
+  - function: pkg/decide/facts.Snapshot.MayBeInstalling
     begin: return false
   breaks: no healthy voter is removed while an install is in flight [R6.2]
 - scenario: two-voters-left-no-drain
@@ -346,14 +350,14 @@
   changes:
   - function: pkg/operator/pass.Operator.Confirm
     begin: return p, nil
-  - function: pkg/operator/membership.controller.send
-    begin: return call(ctx)
+  - function: pkg/operator/pass.Calls.recorded
+    begin: return send(ctx)
   - function: pkg/observe/live.cached.read
     begin: |
       c.mu.Lock()
       c.failure = nil
       c.mu.Unlock()
-  - function: pkg/decide/membership.draft.noInstallInFlight
+  - function: pkg/decide/gate.question.noInstallInFlight
     begin: return reason.Finding{}
   breaks: nobody is removed while the operator cannot see the API server
 - scenario: ipv6
@@ -396,10 +400,10 @@
   rule: R6.2
   about: a voter is removed while one that remains does not answer
   changes:
-  - function: pkg/decide/membership.draft.stayingVotersHealthy
-    begin: *nobody
-  - function: pkg/decide/membership.draft.remainingVotersHealthy
-    begin: *nobody
+  - function: pkg/decide/gate.question.waitsFor
+    begin: return reason.Finding{}
+  - function: pkg/decide/gate.question.linked
+    begin: return reason.Finding{}
   breaks: "did not hold all the time"
 - scenario: slow-member
   rule: R10.3
@@ -485,7 +489,7 @@
   rule: R17.4
   about: a member that has lost its data stays
   changes:
-  - function: pkg/decide/membership.hasLostData
+  - function: pkg/decide/facts.HostedMember.HasLostData
     begin: return false
   breaks: expect condition
 - scenario: torn-log
@@ -599,8 +603,8 @@
   rule: R8.2
   about: the only voter is never restarted, since no other one is left
   changes:
-  - function: pkg/decide/rollout.draft.singleReplica
-    begin: return false
+  - function: pkg/decide/gate.question.judgeRestart
+    begin: if q.Single() { return false, q.restartOfServingVoter() }
   breaks: wait until member("master-0").voter
 - scenario: upgrade
   rule: R15.7
@@ -711,14 +715,14 @@
   rule: R20.2
   about: every install overrides a hold
   changes:
-  - function: pkg/decide/rollout.draft.overridesHold
+  - function: pkg/decide/gate.overridesHold
     begin: return true
   breaks: count(revisions, .current == 2) == 1
 - scenario: replace-under-hold
   rule: R20.3
   about: a node without a voter waits for a hold too
   changes:
-  - function: pkg/decide/rollout.draft.overridesHold
+  - function: pkg/decide/gate.overridesHold
     begin: return false
   breaks: wait until not machine
 - scenario: operator-loses-its-node
@@ -737,8 +741,8 @@
   rule: R8.2
   about: no voter counts as left, so none restarts for the upgrade
   changes:
-  - function: pkg/decide/rollout.draft.survivors
-    begin: return 0, ""
+  - function: pkg/decide/gate.question.staysUp
+    begin: return false
   breaks: wait until revision > 1 and
 - scenario: api-servers-follow
   rule: R14.3
@@ -758,7 +762,7 @@
   rule: R20.2
   about: every install overrides a hold
   changes:
-  - function: pkg/decide/rollout.draft.overridesHold
+  - function: pkg/decide/gate.overridesHold
     begin: return true
   breaks: all(revisions, .current == 1)
 - scenario: manual-recovery
@@ -768,3 +772,31 @@
   - function: pkg/observe.Etcd.GrowsBack
     begin: return false
   breaks: EtcdRestoreProgressing
+- scenario: broken-link
+  rule: R21.1
+  about: voters count for a quorum whether or not they reach each other
+  changes:
+  - function: pkg/decide/gate.question.linked
+    begin: return reason.Finding{}
+  breaks: wait until budget.disruptionsAllowed == 0
+- scenario: new-host-reaches-only-the-leader
+  rule: R5.2
+  about: a learner is promoted whomever it reaches
+  changes:
+  - function: pkg/decide/facts.Snapshot.Linked
+    begin: return True
+  breaks: 'did not hold all the time: member("master-3").learner'
+- scenario: new-address-waits
+  rule: R5.5
+  about: a voter is restarted for a new address at once
+  changes:
+  - function: pkg/decide/gate.question.restart
+    begin: if q.purpose == NewAddress { return true, q.aboutNode(reason.OthersKeepQuorum) }
+  breaks: the voter was not restarted
+- scenario: short-fault-under-hold
+  rule: R20.3
+  about: a hold yields as soon as a voter is unhealthy
+  changes:
+  - function: pkg/decide/gate.overridesHold
+    begin: if _, m := v.VoterOn(name); m != nil && m.Health == facts.Unhealthy { return true }
+  breaks: no node may install
