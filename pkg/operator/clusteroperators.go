@@ -13,6 +13,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/defrag"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/guard"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/members"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -47,6 +48,10 @@ func gist(client v1helpers.OperatorClient, versions status.VersionGetter) string
 	}
 	seen := map[string]bool{}
 	for _, c := range present.Conditions {
+		if c.Type == members.LinksDegraded && c.Status == operatorv1.ConditionTrue {
+			// A broken link is shown at once, also beside another Degraded condition (rule R21.4).
+			seen[c.Type] = true
+		}
 		for _, kind := range []string{
 			operatorv1.OperatorStatusTypeAvailable, operatorv1.OperatorStatusTypeProgressing, operatorv1.OperatorStatusTypeUpgradeable,
 			operatorv1.OperatorStatusTypeDegraded,

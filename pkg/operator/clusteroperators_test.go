@@ -122,4 +122,8 @@ func TestTheClusterOperatorFollowsAStatusSoonerThanAMessage(t *testing.T) {
 	if gist(showing(condition("ADegraded", "True", "a")), versions) == gist(showing(condition("ADegraded", "False", "a")), versions) {
 		t.Error("the beginning and the end of a Degraded condition wait like a message")
 	}
+	other := condition("ADegraded", "True", "a")
+	if gist(showing(other), versions) == gist(showing(other, condition("EtcdPeerLinksDegraded", "True", "b")), versions) {
+		t.Error("a broken link waits like a message")
+	}
 }

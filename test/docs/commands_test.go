@@ -9,6 +9,7 @@ import (
 // notPlayed has parts of the commands that the scenarios of the manual do not run, and why not.
 var notPlayed = map[string]string{
 	"crictl":                        "the lab's hosts have no crictl",
+	"oc debug node/":                "the lab's hosts run no debug pods",
 	"oc edit ":                      "it opens an editor; three-to-five-and-back makes the same change",
 	"oc adm drain ":                 "user-provisioned drains a node",
 	"oc delete node ":               "operator-loses-its-node deletes a Node",

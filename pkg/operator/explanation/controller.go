@@ -10,6 +10,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -28,6 +29,8 @@ type controller struct {
 	*pass.Operator
 	configMaps corev1client.ConfigMapInterface
 	checked    time.Time
+	// links are those that were broken at that time.
+	links []facts.Link
 	// failed is the error of the last update.
 	failed error
 }
@@ -40,12 +43,17 @@ func New(o *pass.Operator, configMaps corev1client.ConfigMapsGetter) pass.Contro
 
 func (c *controller) act(ctx context.Context, p *pass.Pass) (result pass.Result) {
 	now := c.Clock.Now()
-	if next := c.checked.Add(paceOf(p)); now.Before(next) {
+	links, wait := facts.NewView(&p.Snapshot).BrokenLinks(), paceOf(p)
+	if !slices.EqualFunc(links, c.links, observe.SameEnds) {
+		// A broken link is no routine step of a rollout, and may be why it has stopped.
+		wait = pace
+	}
+	if next := c.checked.Add(wait); now.Before(next) {
 		result.Next = next
 		result.Fail(c.failed)
 		return result
 	}
-	c.checked = now
+	c.checked, c.links = now, links
 	c.failed = c.PublishConfigMap(ctx, c.configMaps, explain.ConfigMap, Name, func(existing map[string]string) (map[string]string, error) {
 		return data(p, existing)
 	})

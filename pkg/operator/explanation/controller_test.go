@@ -63,6 +63,7 @@ func TestTheDocumentIsWrittenWhenItSaysSomethingElse(t *testing.T) {
 		"the end of a rollout does not":              {operatorv1.Managed, atRevision(1, unhealthy("connection refused")), atRevision(2, passOf()), false, 2},
 		"nor does a new node":                        {operatorv1.Managed, passOf(), atRevision(0, unhealthy("connection refused")), false, 2},
 		"nor a Machine that is deleted in a rollout": {operatorv1.Managed, passOf(), atRevision(1, passOf(factstest.Deleting(factstest.A))), false, 2},
+		"nor a link that breaks in a rollout":        {operatorv1.Managed, passOf(), atRevision(1, passOf(factstest.Cut(factstest.B, factstest.C))), false, 2},
 		// One of the writes is somebody's.
 		"somebody wrote something else there":   {operatorv1.Managed, passOf(), passOf(), true, 3},
 		"managementState says to write nothing": {operatorv1.Unmanaged, passOf(), passOf(factstest.Deleting(factstest.A)), false, 0},

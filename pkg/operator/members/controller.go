@@ -9,6 +9,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -17,7 +18,7 @@ const (
 	Name = "EtcdMembersController"
 
 	namespace = "openshift-etcd"
-	configMap = "etcd-members"
+	configMap = observe.MembersConfigMap
 )
 
 type controller struct {
@@ -27,6 +28,7 @@ type controller struct {
 	known []operatorv1.OperatorCondition
 	// installation is what the last such pass says about the bootstrap host.
 	installation []operatorv1.OperatorCondition
+	links        linkReport
 }
 
 // New returns the controller.
@@ -43,8 +45,9 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 		Unread:   !s.MemberList.Holds(),
 	}
 	if !r.Unread {
+		c.updateLinks(facts.NewView(s))
 		r.Fail(c.PublishConfigMap(ctx, c.configMaps, configMap, Name, func(published map[string]string) (map[string]string, error) {
-			return table(s, published)
+			return table(s, c.links.broken, published)
 		}))
 	}
 	return r
@@ -69,5 +72,6 @@ func (c *controller) conditions(p *pass.Pass, degraded, _ []pass.Line) []operato
 	} else {
 		members = unreadConditions(p, c.known, slices.ContainsFunc(own, func(l pass.Line) bool { return l.About == listIsUnknown }))
 	}
-	return slices.Concat(members, c.installation, []operatorv1.OperatorCondition{pass.Condition(Name+"Degraded", own)})
+	return slices.Concat(members, c.installation, c.linkConditions(p),
+		[]operatorv1.OperatorCondition{pass.Condition(Name+"Degraded", own)})
 }

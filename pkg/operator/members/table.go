@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 const (
@@ -29,14 +30,20 @@ type row struct {
 	DatabaseMiB int64 `json:"databaseMiB,omitempty"`
 	// Alarms are etcd's words for those that the member has.
 	Alarms []string `json:"alarms,omitempty"`
+	observe.ReportedLinks
 }
 
 // table returns the data of the ConfigMap: key is the member's id in hexadecimal. A database size stays as it was published
 // until it differs by more than a tenth and more than 16 MiB, so that a cluster at rest writes nothing.
-func table(s *facts.Snapshot, published map[string]string) (map[string]string, error) {
+func table(s *facts.Snapshot, broken []facts.Link, published map[string]string) (map[string]string, error) {
 	data := make(map[string]string, len(s.Members))
 	for _, m := range facts.NewView(s).SortedMembers {
 		r := rowOf(m)
+		for _, l := range broken {
+			if l.From == m.ID {
+				r.BrokenLinks = append(r.BrokenLinks, observe.ReportedLink{To: l.To.String(), Error: l.Error})
+			}
+		}
 		var before row
 		// What is not readable was not written by this controller, and is replaced.
 		if json.Unmarshal([]byte(published[m.ID.String()]), &before) == nil {

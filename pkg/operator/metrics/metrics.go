@@ -12,6 +12,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -45,6 +46,9 @@ var (
 	differ = describe("voters_differ",
 		"1 if the last comparison found that the voters hold different data or member lists. The label names the voters that differ.",
 		"deviation")
+	link = describe("peer_link_broken",
+		"1 for each member that cannot connect to the peer port of another, although both run.",
+		"member", "peer", "error")
 	planned = describe("planned_work",
 		"1 during planned work: a machine is replaced (replacement), a revision is installed (rollout), a member is defragmented (defragmentation), or a node is cordoned (maintenance). Otherwise 0.",
 		"kind")
@@ -66,7 +70,7 @@ var (
 	replacements = describe("replacements_total",
 		"Control-plane machines that hosted a member and have been deleted.")
 
-	all = []*metrics.Desc{members, member, desired, alarm, differ, planned, held, action, refused, revision, lastPass, faults, phaseTime, lastPhase, lastReplacement, replacements}
+	all = []*metrics.Desc{members, member, desired, alarm, differ, link, planned, held, action, refused, revision, lastPass, faults, phaseTime, lastPhase, lastReplacement, replacements}
 )
 
 // Collector implements metrics.StableCollector.
@@ -102,6 +106,7 @@ func (c *Collector) CollectWithStability(out chan<- metrics.Metric) {
 	gauge(action, 1, string(p.Membership.Action), string(p.Membership.Reason))
 	if p.Snapshot.MemberList.Holds() {
 		collectMembers(&p.Snapshot, gauge)
+		c.collectLinks(facts.NewView(&p.Snapshot), gauge)
 	}
 	if p.Snapshot.Desired.Known() {
 		gauge(desired, float64(p.Snapshot.Desired.Replicas))
@@ -172,6 +177,29 @@ func collectMembers(s *facts.Snapshot, gauge gauge) {
 	}
 }
 
+// collectLinks reports the links of the EtcdPeerLinksDegraded condition, also while that cannot be written.
+func (c *Collector) collectLinks(view *facts.View, gauge gauge) {
+	var published []facts.Link
+	if stored, err := c.cached.Get(observe.MembersConfigMap); err == nil {
+		published = observe.LinksReportedIn(stored.Data)
+	}
+	valid := func(text string) string { return strings.ToValidUTF8(text, "\uFFFD") }
+	seen := map[[2]string]bool{}
+	for _, l := range observe.LinksToReport(view, published) {
+		for _, before := range published {
+			// An error that names a local port would start a new series in each scrape.
+			if observe.SameEnds(l, before) && pass.SayTheSame(l.Error, before.Error) {
+				l.Error = before.Error
+			}
+		}
+		// Two members can have one name, and a series twice would spoil all metrics of the process.
+		if ends := [2]string{valid(view.Member(l.From).Label()), valid(view.Member(l.To).Label())}; !seen[ends] {
+			seen[ends] = true
+			gauge(link, 1, ends[0], ends[1], valid(l.Error))
+		}
+	}
+}
+
 // plannedWork reports for each kind whether it is going on. Alerts about members that are away wait for it (rule R19).
 func plannedWork(p *pass.Pass) map[string]bool {
 	s := &p.Snapshot
@@ -237,6 +265,9 @@ func refusals(p *pass.Pass) map[refusal]int {
 		if n.Answer == rollout.MustWait {
 			counts[refusal{"revision", "Install", n.Rule()}]++
 		}
+	}
+	if restart := p.Rollout.Restart; restart.Answer == rollout.MustWait {
+		counts[refusal{"revision", "RestartAtNewAddress", restart.Rule()}]++
 	}
 	return counts
 }
