@@ -11,6 +11,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 const (
@@ -30,6 +32,8 @@ type cluster struct {
 	// listed says that members come from the member list of that cluster. Otherwise there is one for each endpoint.
 	listed  bool
 	members []*member
+	// view is what the gate is asked about.
+	view *facts.View
 }
 
 type member struct {
@@ -92,6 +96,7 @@ func newCluster(e Evidence) *cluster {
 		c.complete(m)
 	}
 	slices.SortStableFunc(c.members, func(a, b *member) int { return cmp.Compare(a.name, b.name) })
+	c.makeView()
 	return c
 }
 

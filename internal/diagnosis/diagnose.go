@@ -14,7 +14,7 @@ import (
 var checks = []func(*cluster) []Finding{
 	splitBrain, unlistedMembers, alarms, quorumLost, revisionsDiffer, certificates,
 	duplicateNames, duplicateAddresses, movedAddresses,
-	membersDown, noLeader, nodeConditions, restarts, databaseSize, fragmentation, logEvents, slowAnswers,
+	brokenLinks, membersDown, noLeader, nodeConditions, restarts, databaseSize, fragmentation, logEvents, slowAnswers,
 	memberCount, nodeCount, learners, conditions, alerts,
 }
 
@@ -31,7 +31,7 @@ func Diagnose(e Evidence) *Report {
 	c := newCluster(e)
 	r := &Report{
 		Findings: []Finding{}, NotLookedAt: c.notLookedAt(), Notes: append([]string{}, c.Notes...),
-		Databases: c.databases(), Timelines: c.timelines(),
+		Databases: c.databases(), Timelines: c.timelines(), Links: c.view.Links, LinksJudged: c.listed,
 	}
 	for _, check := range checks {
 		for _, f := range check(c) {

@@ -7,6 +7,8 @@ import (
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // Source is one kind of evidence. Its value is how a report names it.
@@ -57,6 +59,11 @@ type Evidence struct {
 	Certificates []Certificate
 	Alerts       []Alert
 	Logs         []*Log
+	// Links are the broken links that the operator reports, and LinksFrom is where they were read; empty if they were
+	// not. LinksStale says that no operator keeps that report current.
+	Links      []facts.Link
+	LinksFrom  string
+	LinksStale bool
 	// FIPS says what shows the cluster to be in FIPS mode; empty if nothing does.
 	FIPS string
 

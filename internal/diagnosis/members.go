@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 )
 
 const (
@@ -135,7 +136,7 @@ func (c *cluster) alarm(kind string, owners []uint64, evidence []Citation) Findi
 	case c.listed && len(owners) > 0 && len(f.Members) == 0:
 		f.Remedy = "the alarm outlives its member. Run `etcdctl alarm disarm` in an etcd pod"
 	case kind == "NOSPACE":
-		f.Remedy = makeRoom + ". If the alarm stays, run `etcdctl alarm disarm` in an etcd pod"
+		f.Remedy = makeRoom + ". If the alarm stays, run `etcdctl alarm disarm` in an etcd pod" + c.caution()
 	default:
 		f.Remedy = c.repairData()
 	}
@@ -144,15 +145,14 @@ func (c *cluster) alarm(kind string, owners []uint64, evidence []Citation) Findi
 
 func (c *cluster) repairData() string {
 	return "back up every member, compare them with `etcdctl endpoint hashkv --cluster`, and see " +
-		c.manual("troubleshooting.md#members-hold-different-data", replaceMember)
+		c.manual("troubleshooting.md#members-hold-different-data", replaceMember) + c.caution()
 }
 
 // lostQuorum reports whether so many voters fail that the others are no quorum.
 func (c *cluster) lostQuorum() bool {
-	all, failing := len(c.voters()), len(c.voters(fails))
 	// Without health checks, a host that is down only lacks its row in the status.
 	leaderless := len(c.Health) == 0 && len(c.voters(answers)) == 0 && len(c.Statuses) > 0
-	return failing > 0 && (all-failing < facts.Quorum(all) || leaderless)
+	return len(c.voters(fails)) > 0 && (!gate.HasQuorum(c.view) || leaderless)
 }
 
 func quorumLost(c *cluster) []Finding {
@@ -180,7 +180,7 @@ func quorumLost(c *cluster) []Finding {
 			f.Message = "quorum is probably lost: no endpoint is healthy"
 		}
 	}
-	if c.listed && all-len(failing) >= facts.Quorum(all) {
+	if c.listed && gate.HasQuorum(c.view) {
 		f.Message = "quorum is probably lost: no member is known to be healthy"
 	}
 	if leaderless > 0 {
@@ -208,7 +208,6 @@ func membersDown(c *cluster) []Finding {
 		return nil
 	}
 	var found []Finding
-	spare := len(c.voters(answers, notAsked)) - facts.Quorum(len(c.voters()))
 	for _, m := range c.voters(fails) {
 		if m.status != nil && m.status.ClusterID != c.id {
 			continue
@@ -230,8 +229,10 @@ func membersDown(c *cluster) []Finding {
 			f.Code, f.Severity, f.Message = MemberRestarting, Info, "member "+m.name+" is away because "+why
 			f.Remedy = "wait, and drain no other control-plane node meanwhile"
 		}
-		if spare == 0 {
+		if !c.survivesOneMore() {
 			f.Message += "; one more failure loses quorum"
+		} else if bridges := c.bridges(); len(bridges) > 0 {
+			f.Message += "; with the broken link, etcd cannot spare " + and(bridges)
 		}
 		found = append(found, f)
 	}

@@ -3,6 +3,8 @@ package diagnosis
 import (
 	"slices"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // Verdict is the health of etcd in one word.
@@ -57,6 +59,9 @@ type Report struct {
 	Databases []Database `json:"databases"`
 	// Timelines has an entry for each member whose log was read or whose container restarted.
 	Timelines []Timeline `json:"timelines"`
+	// Links are those of the evidence that nothing else in it contradicts. LinksJudged is false without a member list.
+	Links       []facts.Link `json:"-"`
+	LinksJudged bool         `json:"-"`
 }
 
 // Codes of the findings that change what else may be said of a cluster.

@@ -69,7 +69,8 @@ func conditions(c *cluster) []Finding {
 	// The operator cannot write without quorum, so a message may advise a deletion that was safe before and is fatal now.
 	outdated := !c.Stock && (c.lostQuorum() || len(splitBrain(c))+len(revisionsDiffer(c)) > 0)
 	for _, k := range c.badConditions() {
-		if outdated && k.severity() == Info {
+		// The links themselves were judged, and either have a finding or are contradicted.
+		if outdated && k.severity() == Info || k.kind == linksDegraded && len(c.Links) > 0 && c.listed {
 			continue
 		}
 		f := Finding{
@@ -99,7 +100,7 @@ func conditions(c *cluster) []Finding {
 
 // transient reports whether a planned restart or a joining member can make a condition Degraded for a moment.
 func transient(kind string) bool {
-	return !strings.HasPrefix(kind, "Comparison") && !strings.Contains(kind, "Backup")
+	return !strings.HasPrefix(kind, "Comparison") && !strings.Contains(kind, "Backup") && kind != linksDegraded
 }
 
 func alerts(c *cluster) []Finding {

@@ -79,6 +79,7 @@ func databaseSize(c *cluster) []Finding {
 	if fullest == 0 {
 		return nil
 	}
+	f.Remedy += c.caution()
 	if fullest >= fullCritical {
 		f.Severity = Critical
 	}
@@ -100,6 +101,7 @@ func fragmentation(c *cluster) []Finding {
 	if len(f.Members) == 0 {
 		return nil
 	}
+	f.Remedy += c.caution()
 	f.Message = fmt.Sprintf("the database of %s is fragmented: %d%% or more of it is free space", and(f.Members), facts.FragmentedPercent)
 	return []Finding{f}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
@@ -65,7 +66,8 @@ func New(in Input) Explanation {
 		APIVersion: APIVersion, Kind: Kind, Source: in.Source, ObservedAt: timeOrNull(in.Snapshot.ObservedAt), Assumed: orEmpty(in.Assumed),
 		Facts: b.facts(), Quorum: b.quorum, Membership: b.membership(), Machines: b.machines(), Guard: b.guards(), Rollout: b.rollouts(),
 		PodTroubles: b.podTroubles(), Members: b.members(), Refused: b.refused(), Warnings: b.warnings(), Conditions: b.conditions(), Urgent: b.urgent(),
-		Holds: b.holds(), Restore: b.restore(), Diagnosis: in.Diagnosis, StockOperator: in.StockOperator,
+		Holds: b.holds(), BrokenLinks: brokenLinks(b.view), Restore: b.restore(),
+		Diagnosis: in.Diagnosis, StockOperator: in.StockOperator,
 	}
 	if in.Snapshot.ClusterID != 0 {
 		e.ClusterID = Text(strconv.FormatUint(in.Snapshot.ClusterID, 16))
@@ -299,6 +301,7 @@ func (b *builder) guards() Guard {
 		g.MinAvailable, g.Budget, g.Finding = nil, "", b.etcdResource()
 		g.Holds = append(g.Holds, Hold{b.etcdResource(), etcdResourceRemedy})
 	}
+	g.Spare = b.spare(&g)
 	return g
 }
 
@@ -326,8 +329,15 @@ func (b *builder) passing(g *Guard) Text {
 	default:
 		lets = fmt.Sprintf("drains are not blocked: the PodDisruptionBudget allows %d, and the operator is not updating it", b.view.Budget.DisruptionsAllowed)
 	}
-	if left := b.view.HealthyVoters - 1; b.view.MemberList.Holds() && left >= 0 && left < facts.Quorum(b.view.Voters) {
-		lets += fmt.Sprintf("; a drain of the node of a healthy voter would leave %d of %d, and quorum is %d", left, b.view.Voters, facts.Quorum(b.view.Voters))
+	drained := *b.view
+	if drained.HealthyVoters--; drained.MemberList.Holds() && drained.HealthyVoters >= 0 && !gate.HasQuorum(&drained) {
+		lets += fmt.Sprintf("; a drain of the node of a healthy voter would leave %d of %d, and quorum is %d",
+			drained.HealthyVoters, drained.Voters, facts.Quorum(drained.Voters))
+	}
+	for _, h := range b.Guard.Holds {
+		if h.Reason == reason.WaitingForPeerLink {
+			lets += "; " + h.Message()
+		}
 	}
 	return Text(lets)
 }
@@ -367,6 +377,9 @@ func (b *builder) rollouts() Rollout {
 	}
 	for _, n := range d.Install {
 		r.Install = append(r.Install, NodePermission{string(n.Node), n.Answer != rollout.MustWait, b.finding(n.Finding), b.unblock(n.Finding)})
+	}
+	if n := d.Restart; n.Node != "" {
+		r.Restart = &NodePermission{string(n.Node), n.Answer != rollout.MustWait, b.finding(n.Finding), b.unblock(n.Finding)}
 	}
 	if b.etcdUnread() {
 		r.Create, r.Finding = Permission{facts.Unknown, b.etcdResource(), etcdResourceRemedy}, b.etcdResource()
@@ -465,6 +478,9 @@ func (b *builder) refused() []Refusal {
 			refused = append(refused, Refusal{Action: "InstallRevision", Node: Text(n.Node), Finding: b.finding(n.Finding)})
 		}
 	}
+	if n := b.Rollout.Restart; n.Answer == rollout.MustWait {
+		refused = append(refused, Refusal{Action: "RestartAtNewAddress", Node: Text(n.Node), Finding: b.finding(n.Finding)})
+	}
 	return refused
 }
 
@@ -538,7 +554,7 @@ func (b *builder) conditions() []Condition {
 		return chosen
 	}
 	for _, c := range b.Objects.Etcd.Value.Status.Conditions {
-		about := slices.ContainsFunc([]string{"EtcdMembers", "EtcdBackupsDegraded", "ClusterMember", "MachineDeletionHooks", "GuardController", "EtcdCertSigner"}, func(start string) bool { return strings.HasPrefix(c.Type, start) })
+		about := slices.ContainsFunc([]string{"EtcdMembers", "EtcdPeerLinks", "EtcdBackupsDegraded", "ClusterMember", "MachineDeletionHooks", "GuardController", "EtcdCertSigner"}, func(start string) bool { return strings.HasPrefix(c.Type, start) })
 		good := operatorv1.ConditionFalse
 		if strings.HasSuffix(c.Type, operatorv1.OperatorStatusTypeAvailable) {
 			good = operatorv1.ConditionTrue

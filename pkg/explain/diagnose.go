@@ -55,13 +55,30 @@ func withObjects(e diagnosis.Evidence, o *observe.Objects) diagnosis.Evidence {
 	return e
 }
 
+// withOperatorState discounts the links in a report that the operator no longer updates.
+func withOperatorState(e diagnosis.Evidence, o *observe.Objects) diagnosis.Evidence {
+	if HandedBack(o) {
+		e.Links = nil
+	}
+	e.LinksStale = e.LinksStale || o.Etcd.Exists.Holds() && Stopped(o.Etcd.Value.Spec.ManagementState)
+	return e
+}
+
 // Diagnose judges the health of an observed cluster, and corrects its Snapshot where the evidence shows more than the one
 // pass that the Snapshot was made from.
 func Diagnose(evidence diagnosis.Evidence, seen *observe.Observation) *diagnosis.Report {
 	s := &seen.Snapshot
 	evidence = withObjects(evidence, &seen.Objects)
 	evidence.Desired, evidence.Restoring = s.Desired.Replicas, seen.Etcd.GrowsBack()
+	if s.LinksAsked {
+		evidence.Links, evidence.LinksFrom = facts.NewView(s).BrokenLinks(), "the members' probes"
+	} else {
+		evidence = withOperatorState(evidence, &seen.Objects)
+	}
 	report := diagnosis.Diagnose(evidence)
+	if !s.LinksAsked {
+		s.Links = report.Links
+	}
 	s.VotersAgree = facts.True
 	for _, f := range report.Findings {
 		switch {
@@ -80,13 +97,16 @@ func Diagnose(evidence diagnosis.Evidence, seen *observe.Observation) *diagnosis
 func (e *Explanation) Diagnose(evidence diagnosis.Evidence, o *observe.Objects) {
 	evidence = withObjects(evidence, o)
 	evidence.Desired, evidence.Restoring, evidence.Stock = ptr.Deref(e.Facts.DesiredReplicas, 0), e.growsBack(), false
-	if len(evidence.Health)+len(evidence.Statuses) == 0 && e.Facts.MembersKnown && e.current() {
+	if len(evidence.Health)+len(evidence.Statuses) == 0 && e.Facts.MembersKnown && e.Current() {
 		e.addMembers(&evidence)
 	}
-	e.Diagnosis = diagnosis.Diagnose(evidence)
+	e.addLinks(&evidence)
+	evidence.LinksStale = evidence.LinksStale || !e.Current()
+	e.Diagnosis = diagnosis.Diagnose(withOperatorState(evidence, o))
 }
 
-func (e *Explanation) current() bool {
+// Current reports whether the operator keeps the document up to date, as far as is known.
+func (e *Explanation) Current() bool {
 	return !slices.ContainsFunc(e.Warnings, func(w Warning) bool { return w.Reason == OperatorNotRunning }) &&
 		!Stopped(operatorv1.ManagementState(e.Facts.ManagementState))
 }

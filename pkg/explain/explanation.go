@@ -71,6 +71,8 @@ type Explanation struct {
 	Urgent []Hold `json:"urgent"`
 	// Holds are the administrator's hold annotations, in force or not; left out if there are none.
 	Holds []Hold `json:"holds,omitempty"`
+	// BrokenLinks has an entry for each direction that fails; left out if there are none.
+	BrokenLinks []BrokenLink `json:"brokenLinks,omitempty"`
 	// Restore is left out unless the cluster was restored and has not had all its members since.
 	Restore *Restore `json:"restore,omitempty"`
 	// Diagnosis is the verdict on etcd's health. The command adds it; the document that the operator publishes has none.
@@ -209,6 +211,9 @@ type Guard struct {
 	// Holds are all the things that drains wait for; empty when one may pass.
 	Holds []Hold     `json:"holds"`
 	Pods  []GuardPod `json:"pods"`
+	// Spare are the nodes of which one may be drained despite Holds, because only a broken link blocks evictions; left
+	// out if there are none.
+	Spare []string `json:"spare,omitempty"`
 }
 
 // Hold is a finding with its remedy, such as one thing that drains wait for.
@@ -234,6 +239,8 @@ func (p GuardPod) mayGo() bool { return p.Ready.Holds() && len(p.OtherBudgets) =
 type Rollout struct {
 	Create  Permission       `json:"create"`
 	Install []NodePermission `json:"install"`
+	// Restart is about the member that restarts next, or waits to, because its Node has a new address; left out if none does.
+	Restart *NodePermission `json:"restart,omitempty"`
 	// Step is what comes next on node Next: None, CloseBudget or Install.
 	Step string `json:"step"`
 	Next Text   `json:"next"`
@@ -307,7 +314,8 @@ type Member struct {
 
 // Refusal is an alternative that was considered and not taken.
 type Refusal struct {
-	// Action is one of those of membership and machines, or CreateGuard, DeleteGuard, CreateRevision, InstallRevision.
+	// Action is one of those of membership and machines, or CreateGuard, DeleteGuard, CreateRevision, InstallRevision,
+	// RestartAtNewAddress.
 	Action   string  `json:"action"`
 	Member   *string `json:"member"`
 	MemberID Text    `json:"memberID"`

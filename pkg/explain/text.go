@@ -328,6 +328,9 @@ func (p *page) nextSteps(e *Explanation, label string) (said bool) {
 	if e.Rollout.Step != "None" {
 		do(e.Rollout.Message, e.Rollout.Finding, nil)
 	}
+	if n := e.Rollout.Restart; n != nil && n.Allowed {
+		do(n.Message, n.Finding, nil)
+	}
 	return said
 }
 
@@ -483,6 +486,9 @@ func (p *page) drains(e *Explanation) {
 	}
 	p.podTroubles(e, true)
 	switch {
+	case len(g.Spare) > 0 && !e.grave():
+		p.say("  ", "one of these nodes may be drained, and the operator then deletes its guard: "+strings.Join(g.Spare, ", ")+
+			"; other drains are blocked:")
 	case len(g.Holds) > 0:
 		p.say("  ", "no node with a guard should be drained now:")
 	case e.grave():
@@ -526,12 +532,15 @@ func (p *page) rollout(e *Explanation) {
 	for _, n := range r.Install {
 		say("install on "+Printable(n.Node), facts.Known(n.Allowed), n.Finding, n.Unblock)
 	}
+	if n := r.Restart; n != nil {
+		say("restart of "+Printable(n.Node)+" at its new address", facts.Known(n.Allowed), n.Finding, n.Unblock)
+	}
 	for _, n := range r.Nodes {
 		if n.Target != nil || n.Failed != nil {
 			p.say("  "+Printable(n.Node)+" ", n.String())
 		}
 	}
-	if len(r.Install) == 0 && e.Facts.RolloutStable != facts.Unknown {
+	if len(r.Install) == 0 && r.Restart == nil && e.Facts.RolloutStable != facts.Unknown {
 		p.say("  nothing to install: ", r.Finding.String())
 	}
 }

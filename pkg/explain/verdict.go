@@ -2,9 +2,11 @@ package explain
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 var severityLabels = map[diagnosis.Severity]string{
@@ -66,8 +68,17 @@ func (e *Explanation) calm() bool {
 	return e.Diagnosis == nil || e.Diagnosis.Verdict == diagnosis.Healthy
 }
 
-// grave reports whether the diagnosis has found something that should keep everybody from draining a node.
-func (e *Explanation) grave() bool { return e.Diagnosis != nil && e.Diagnosis.Grave() }
+// grave reports whether the diagnosis has found something that should keep everybody from draining a node. A broken
+// link is left to the gate.
+func (e *Explanation) grave() bool {
+	if e.Diagnosis == nil {
+		return false
+	}
+	rest := diagnosis.Report{Findings: slices.DeleteFunc(slices.Clone(e.Diagnosis.Findings), func(f diagnosis.Finding) bool {
+		return f.Code == string(reason.PeerLinkBroken)
+	})}
+	return rest.Grave()
+}
 
 // outdatesAdvice reports whether the diagnosis has found something after which earlier advice of the operator can do harm.
 func (e *Explanation) outdatesAdvice() bool {

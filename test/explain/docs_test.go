@@ -64,6 +64,9 @@ func fields(of reflect.Type) []string {
 	var names []string
 	for i := range of.NumField() {
 		name, _, _ := strings.Cut(of.Field(i).Tag.Get("json"), ",")
+		if name == "-" {
+			continue
+		}
 		if name != "" {
 			names = append(names, name)
 		}

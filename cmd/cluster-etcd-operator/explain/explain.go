@@ -174,6 +174,11 @@ func judge(gathered *mustgather.Gathered) *explain.Explanation {
 	for _, w := range gathered.Warnings {
 		in.Warnings = append(in.Warnings, explain.Warning(w))
 	}
+	if published != nil && published.LinksOutdated() && gathered.Evidence.LinksStale {
+		in.Warnings = append(in.Warnings, explain.Warning{
+			Reason: explain.OperatorNotRunning, Message: "the operator does not run; see the pods of " + operatorNamespace,
+		})
+	}
 	if unreadable != nil {
 		in.Warnings = append(in.Warnings, explain.Warning{Reason: explain.InputUnreadable, Message: unreadable.Error()})
 	}
@@ -181,9 +186,11 @@ func judge(gathered *mustgather.Gathered) *explain.Explanation {
 	return &document
 }
 
-// outdated reports whether the operator's advice is from before a fault. The operator cannot publish without quorum.
+// outdated reports whether the operator's advice is from before a fault, or before a link broke or was repaired. The
+// operator cannot publish without quorum.
 func outdated(published *explain.Explanation) bool {
-	return published.Quorum.Held.Holds() && published.Diagnosis.Has(diagnosis.QuorumLost, diagnosis.SplitBrain, diagnosis.RevisionsDiffer)
+	return published.LinksOutdated() ||
+		published.Quorum.Held.Holds() && published.Diagnosis.Has(diagnosis.QuorumLost, diagnosis.SplitBrain, diagnosis.RevisionsDiffer)
 }
 
 // publishedIn returns the operator's document; nil if there is none, or if the operator was stopped or rolled back.

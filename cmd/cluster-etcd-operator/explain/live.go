@@ -56,6 +56,8 @@ func explainCluster(ctx context.Context, cluster *livegather.Cluster) (*explain.
 		if document.Diagnose(gathered.Evidence, &gathered.Objects); !outdated(document) {
 			return document, nil
 		}
+		// Only the Lease may show that nobody updates the links.
+		gathered.Evidence.LinksStale = gathered.Evidence.LinksStale || !document.Current()
 	}
 	document := judge(gathered)
 	if document.Source == explain.SourceDirectory {

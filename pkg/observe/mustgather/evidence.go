@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 var sources = map[diagnosis.Source]string{
@@ -31,6 +32,11 @@ func (g *gathering) addEvidence(result *Gathered) {
 	e := &result.Evidence
 	e.At, e.Certificates, e.Alerts = result.At, g.certificates(result.ConfigMaps), g.alerts()
 	e.FIPS = fipsMode(slices.Concat(decode[corev1.ConfigMap](g, "ConfigMap bootstrap"), result.ConfigMaps))
+	for _, c := range result.ConfigMaps {
+		if c.Name == observe.MembersConfigMap {
+			e.Links, e.LinksFrom, e.LinksStale = observe.LinksReportedIn(c.Data), "ConfigMap "+c.Name, result.OperatorGone
+		}
+	}
 	for _, member := range slices.Sorted(maps.Keys(g.logs)) {
 		if log := g.logs[member].Log(); log != nil {
 			log.Member, log.File = member, g.logs[member].directory

@@ -141,6 +141,9 @@ func (c *collector) result(name string, walked error) (*Gathered, error) {
 		if r, ok := observe.StoredRestore(configMap, result.Etcd.ClusterID); ok && configMap.Name == observe.RestoreConfigMap {
 			result.Etcd.Restore = observe.Found(&r)
 		}
+		if configMap.Name == observe.OpenCallsName {
+			result.Objects.OpenCalls = new(observe.Found(configMap))
+		}
 	}
 	if version := result.Objects.ClusterVersion; version.Exists.Holds() {
 		result.OperatorVersion = version.Value.Status.Desired.Version

@@ -195,6 +195,18 @@ func configMap(name, namespace string, data object) object {
 	return object{"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta(name, namespace, nil), "data": data}
 }
 
+// brokenLinks returns the lines of the etcd-members ConfigMap, as far as they are read.
+func (w *writer) brokenLinks() object {
+	lines, peers := object{}, map[facts.MemberID][]object{}
+	for _, l := range facts.NewView(w.s).BrokenLinks() {
+		peers[l.From] = append(peers[l.From], object{"to": l.To.String(), "error": l.Error})
+		// Strings can always be encoded.
+		line, _ := json.Marshal(object{"brokenLinks": peers[l.From]})
+		lines[l.From.String()] = string(line)
+	}
+	return lines
+}
+
 // addHold adds the annotation of a hold to the metadata of an object.
 func addHold(metadata object, h facts.Hold) object {
 	if h.Value != "" {
@@ -332,6 +344,9 @@ func (w *writer) etcdNamespace() {
 			endpoints["metadata"].(object)["annotations"] = object{"openshift.io/delayed-bootstrap": ""}
 		}
 		maps = append(maps, endpoints)
+	}
+	if len(w.s.Links) > 0 {
+		maps = append(maps, configMap("etcd-members", namespace, w.brokenLinks()))
 	}
 	if w.s.EndpointsKnown != facts.Unknown {
 		w.list(folder+"/core", "configmaps", maps)

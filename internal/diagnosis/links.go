@@ -1,0 +1,122 @@
+package diagnosis
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+)
+
+// linksDegraded is the operator's condition about broken links.
+const linksDegraded = "EtcdPeerLinksDegraded"
+
+// makeView states the evidence as facts for the gate, with the links that nothing contradicts. A member that was not
+// asked counts as healthy.
+func (c *cluster) makeView() {
+	s := &facts.Snapshot{MemberList: facts.True}
+	for _, m := range c.members {
+		member := facts.Member{
+			ID: facts.MemberID(m.ID), Name: m.name, Learner: m.Learner, Started: true, Health: facts.Healthy, Corrupt: facts.False,
+		}
+		if m.state == fails {
+			member.Health = facts.Unhealthy
+		} else if m.status != nil && m.status.Leader == m.ID {
+			s.Leader = member.ID
+		}
+		s.Members = append(s.Members, member)
+	}
+	c.view = facts.NewView(s)
+	// The operator cannot publish without quorum.
+	c.LinksStale = c.LinksStale || c.lostQuorum()
+	for _, l := range c.Links {
+		from, to := c.memberWithID(uint64(l.From)), c.memberWithID(uint64(l.To))
+		if from == nil || to == nil || !c.listed {
+			continue
+		}
+		if why := cmp.Or(c.contradicts(from, to), c.contradicts(to, from)); why != "" {
+			c.Notes = append(slices.Clone(c.Notes), "The operator's report of a broken link from "+from.name+" to "+to.name+
+				" is ignored, because "+why+".")
+			continue
+		}
+		s.Links = append(s.Links, l)
+	}
+}
+
+// contradicts says what one end shows against the report of a broken link; it is empty if nothing does. A member that
+// merely does not answer shows nothing: etcdctl may have run at the other end. And while the operator probes the link,
+// neither does one that works, since connections that are open can outlast a new firewall rule.
+func (c *cluster) contradicts(m, peer *member) string {
+	ready := nodeCondition(c.node(m.node), corev1.NodeReady)
+	switch {
+	case m.state == fails && m.status == nil && (c.crashLoops(m.node) || ready != nil && ready.Status != corev1.ConditionTrue):
+		return m.name + " is down"
+	case c.LinksStale && m.state == answers && m.status != nil && m.status.Leader == peer.ID:
+		return "the operator no longer updates it, and " + m.name + " follows " + peer.name + " as its leader"
+	}
+	return ""
+}
+
+// brokenLinks gives one finding for each pair of members.
+func brokenLinks(c *cluster) []Finding {
+	var found []Finding
+	cite := func(l facts.Link) Citation {
+		return c.cite(Source(c.LinksFrom), "%s: %s", gate.AboutLink(c.view, l).Subject, l.Error)
+	}
+	links := c.view.BrokenLinks()
+	for i, l := range links {
+		back := slices.IndexFunc(links, func(o facts.Link) bool { return o.From == l.To && o.To == l.From })
+		if 0 <= back && back < i {
+			continue
+		}
+		about := gate.AboutLink(c.view, l)
+		f := Finding{
+			Code: string(about.Reason), Severity: Critical, Message: about.Message(), Remedy: about.Unblock() + c.caution(),
+			Members:  []string{c.view.Member(l.From).Name, c.view.Member(l.To).Name},
+			Evidence: []Citation{cite(l)},
+		}
+		if back > i {
+			f.Message += "; the other direction fails too"
+			f.Evidence = append(f.Evidence, cite(links[back]))
+		}
+		if c.LinksStale {
+			f.Severity, f.Message = Warning, "the operator's last report, which may be out of date, says that "+f.Message
+		}
+		found = append(found, f)
+	}
+	return found
+}
+
+// survivesOneMore reports whether the voters that answer are a quorum without one of them.
+func (c *cluster) survivesOneMore() bool {
+	fewer := *c.view
+	fewer.HealthyVoters--
+	return gate.HasQuorum(&fewer)
+}
+
+// bridges names the voters that the gate cannot spare because of a broken link. Like an eviction, an administrator
+// may act at any later time.
+func (c *cluster) bridges() []string {
+	var needed []string
+	for _, m := range c.view.SortedMembers {
+		if _, no := gate.Ask(c.view, gate.Budget, m); !m.Learner && no.Reason == reason.WaitingForPeerLink {
+			needed = append(needed, m.Name)
+		}
+	}
+	return needed
+}
+
+// caution ends a remedy that takes a voter away, or may suggest it. It is empty if etcd can spare each voter, and if it
+// has too few ever to spare one.
+func (c *cluster) caution() string {
+	switch bridges := c.bridges(); {
+	case gate.SparesOne(c.view.Voters) && !c.survivesOneMore():
+		return ". Until more voters are healthy, do not restart, drain, defragment or remove one that is"
+	case len(bridges) > 0:
+		return ". Until the link works, do not restart, drain, defragment or remove " + and(bridges) + ", which etcd cannot spare"
+	}
+	return ""
+}

@@ -1,0 +1,70 @@
+package explain
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+)
+
+// BrokenLink says that one member cannot connect to the peer port of another (rule R21.4).
+type BrokenLink struct {
+	From   string `json:"from"`
+	FromID string `json:"fromID"`
+	To     string `json:"to"`
+	ToID   string `json:"toID"`
+	Error  string `json:"error"`
+}
+
+func brokenLinks(v *facts.View) (all []BrokenLink) {
+	for _, l := range v.BrokenLinks() {
+		all = append(all, BrokenLink{v.Member(l.From).Label(), l.From.String(), v.Member(l.To).Label(), l.To.String(), l.Error})
+	}
+	return all
+}
+
+// addLinks makes the document's links the evidence, for a reader who could not read the etcd-members ConfigMap.
+func (e *Explanation) addLinks(evidence *diagnosis.Evidence) {
+	if evidence.LinksFrom != "" || len(e.BrokenLinks) == 0 {
+		return
+	}
+	evidence.LinksFrom, evidence.Links = "ConfigMap "+ConfigMap, nil
+	for _, l := range e.BrokenLinks {
+		// An ID that cannot be parsed is that of no member.
+		from, _ := strconv.ParseUint(l.FromID, 16, 64)
+		to, _ := strconv.ParseUint(l.ToID, 16, 64)
+		evidence.Links = append(evidence.Links, facts.Link{
+			From: facts.MemberID(from), To: facts.MemberID(to), Reaches: facts.False, Error: l.Error, FailedFor: facts.LinkBrokenAfter,
+		})
+	}
+}
+
+// LinksOutdated reports whether the decisions in a diagnosed document rest on other links than the diagnosis has found.
+func (e *Explanation) LinksOutdated() bool {
+	var known, found []string
+	for _, l := range e.BrokenLinks {
+		known = append(known, l.FromID+" "+l.ToID)
+	}
+	for _, l := range e.Diagnosis.Links {
+		found = append(found, l.From.String()+" "+l.To.String())
+	}
+	slices.Sort(known)
+	slices.Sort(found)
+	return e.Diagnosis.LinksJudged && !slices.Equal(known, found)
+}
+
+// spare returns the nodes whose drain the operator lets pass although a broken link blocks all evictions (rule R7.4).
+func (b *builder) spare(g *Guard) (nodes []string) {
+	if len(g.Holds) == 0 || slices.ContainsFunc(g.Holds, func(h Hold) bool { return h.Reason != string(reason.WaitingForPeerLink) }) {
+		return nil
+	}
+	for _, m := range b.view.SortedMembers {
+		if permit, _ := gate.Ask(b.view, gate.Drain, m); permit.Granted() && !m.Learner && m.NodeName != "" {
+			nodes = append(nodes, string(m.NodeName))
+		}
+	}
+	return nodes
+}
