@@ -197,7 +197,7 @@ func (r *run) noNewMachine(ctx context.Context, now *reading) string {
 // refusal returns why the command stops, with what the Machines say and what could not be read.
 func (now *reading) refusal() error {
 	causes := []error{errors.New(now.Why)}
-	for _, line := range now.troubles() {
+	for _, line := range slices.Concat(now.links(), now.troubles()) {
 		causes = append(causes, errors.New(line))
 	}
 	return errors.Join(append(causes, now.Damage...)...)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/internal/replacement"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -44,7 +45,19 @@ func (now *reading) plan(name string) []string {
 	add(now.Dead, "The old node has no healthy voter. The operator removes its member, if it has one, and then adds the new one.")
 	add(!now.Dead, "The operator removes the old member once the new one votes.")
 	add(true, "The Machine API drains the old node and destroys its host.")
-	return append([]string{fmt.Sprintf("Plan for %s (%d of %d voters are healthy):", name, now.view.HealthyVoters, now.view.Voters)}, steps...)
+	title := fmt.Sprintf("Plan for %s (%d of %d voters are healthy):", name, now.view.HealthyVoters, now.view.Voters)
+	links := now.links()
+	if len(links) > 0 {
+		links = append(links, "The new member gets its vote only when it reaches all healthy voters that stay.")
+	}
+	return slices.Concat([]string{title}, steps, links)
+}
+
+func (now *reading) links() (lines []string) {
+	for _, l := range now.view.BrokenLinks() {
+		lines = append(lines, "Broken link: "+gate.AboutLink(now.view, l).Message())
+	}
+	return lines
 }
 
 // progress says how each Machine is, and what is waited for.
@@ -73,7 +86,7 @@ func (now *reading) progress() []string {
 	if now.Action == replacement.Blocked {
 		lines = append(lines, "Waiting: "+now.Why)
 	}
-	return slices.Concat(lines, now.troubles(), now.operatorSays())
+	return slices.Concat(lines, now.links(), now.troubles(), now.operatorSays())
 }
 
 // troubles are the Machines' own words on why they get no host, or are not drained.

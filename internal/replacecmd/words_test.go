@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -38,6 +39,16 @@ func TestTheOperatorIsQuotedOnlyAboutThePresentMembers(t *testing.T) {
 		now := reading{Gathered: gathered, view: facts.NewView(&test.read)}
 		if got := now.operatorSays(); !slices.Equal(got, test.want) {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func TestThePlanAndTheProgressNameABrokenLink(t *testing.T) {
+	s := world.New(world.CutOneWay(world.B, world.C))
+	now := reading{Gathered: &mustgather.Gathered{}, view: facts.NewView(&s), old: &machinev1beta1.Machine{}}
+	for _, lines := range [][]string{now.plan("node-a"), now.progress()} {
+		if !slices.Contains(lines, "Broken link: etcd cannot connect from node-b to node-c on port 2380: i/o timeout") {
+			t.Errorf("got %q", lines)
 		}
 	}
 }

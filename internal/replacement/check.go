@@ -6,6 +6,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
@@ -17,6 +18,7 @@ const ByHand = "docs/replace-machine.md#by-hand"
 var passing = []reason.Reason{
 	reason.WaitingToConfirmMemberIsDead, reason.WaitingForInstall, reason.WaitingForAPIServer,
 	reason.WaitingForEndpoints, reason.WaitingForAnotherChange, reason.WaitingForDefragmentation,
+	reason.WaitingForLeaderMove,
 }
 
 // Unfit says why no Machine of a cluster can be replaced now; the text is empty if one may.
@@ -31,7 +33,7 @@ func Unfit(v *facts.View) (Action, string) {
 	case !v.MemberList.Holds():
 		return Blocked, "the etcd member list could not be read; run `oc etcd explain`, and see docs/restore.md if " +
 			"quorum is lost"
-	case v.HealthyVoters < facts.Quorum(v.Voters):
+	case !gate.HasQuorum(v):
 		// One slow or failed call of etcdctl looks the same as a loss of quorum, so this must not advise a restore.
 		return Blocked, fmt.Sprintf("%d of %d voters are known to be healthy, fewer than a quorum; if that lasts, "+
 			"run `oc etcd explain`", v.HealthyVoters, v.Voters)
@@ -61,12 +63,13 @@ func objection(v *facts.View, old *facts.Machine) string {
 		return fmt.Sprintf("no voter is known to run on Machine %s, which may be joining; if its host is lost, try again "+
 			"when `oc get nodes` shows it as NotReady, or else run `oc etcd explain`", old.Name)
 	}
-	supposed := *v.Snapshot
-	supposed.Machines = slices.Clone(supposed.Machines)
-	supposed.Machines[slices.IndexFunc(v.Machines, func(m facts.Machine) bool { return m.Name == old.Name })].Deleting = true
+	supposed := deleting(v, old)
 	if voter.IsHealthy() {
 		// As if the new member voted already, so that the conditions behind that one are asked too.
 		supposed.Desired.Replicas = min(v.Desired.Replicas, v.Voters-1)
+		// It gets its vote only if it reaches all that stay, so it takes over as their bridge. The operator asks the
+		// gate again before the removal.
+		supposed.Links, supposed.LinksAsked = nil, false
 	}
 	d := decide.About(supposed)
 	if voter.IsHealthy() {
@@ -93,6 +96,21 @@ func objection(v *facts.View, old *facts.Machine) string {
 		return sentence(r.Finding)
 	}
 	return sentence(d.Membership.Finding)
+}
+
+// deleting returns the facts as they would be if old were deleted.
+func deleting(v *facts.View, old *facts.Machine) facts.Snapshot {
+	s := *v.Snapshot
+	s.Machines = slices.Clone(s.Machines)
+	s.Machines[slices.IndexFunc(s.Machines, func(m facts.Machine) bool { return m.Name == old.Name })].Deleting = true
+	return s
+}
+
+// cutOff reports whether a broken link would keep a learner from taking over from old.
+func cutOff(v *facts.View, old *facts.Machine, m *facts.HostedMember) bool {
+	supposed := deleting(v, old)
+	then := facts.NewView(&supposed)
+	return m.Learner && gate.MayVote(then, then.Member(m.ID)).Reason == reason.LearnerWaitsForPeerLink
 }
 
 func sentence(f reason.Finding) string { return f.Message() + "; " + f.Unblock() }

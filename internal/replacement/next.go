@@ -164,7 +164,7 @@ func ready(v *facts.View, old *facts.Machine, joining []*facts.Machine, dead boo
 	}
 	working := 0
 	for _, m := range v.SortedMembers {
-		if m.IsHealthy() && m.Machine != nil && m.Machine != old && !leaves(v, m.Machine) {
+		if m.IsHealthy() && m.Machine != nil && m.Machine != old && !leaves(v, m.Machine) && !cutOff(v, old, m) {
 			working++
 		}
 	}

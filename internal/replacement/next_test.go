@@ -100,6 +100,13 @@ func TestTheNextStep(t *testing.T) {
 		"growing":   {ft.Desired(5), both(Blocked, "5 voters are desired")},
 		"shrinking": {ft.Voter(ft.D, ft.E), [2]want{{Blocked, "3 voters are desired"}, {Blocked, ""}}},
 
+		"it has a broken link":           {ft.Cut(ft.A, ft.B), begins},
+		"it is the bridge":               {ft.Cut(ft.B, ft.C), begins},
+		"the copy is the next bridge":    {all(created(ft.Learner), ft.Cut(ft.B, ft.C)), own(Delete)},
+		"the copy reaches only it":       {all(created(ft.Learner), ft.Cut(ft.F, ft.B), ft.Cut(ft.F, ft.C)), own(Wait)},
+		"the copy misses one that stays": {all(created(ft.Learner), ft.CutOneWay(ft.C, ft.F)), own(Wait)},
+		"a bridge without a hook":        {all(ft.Cut(ft.B, ft.C), noHook), both(Blocked, "deletion hook")},
+
 		"no quorum": {all(dead(ft.A), dead(ft.B)), both(Blocked, "fewer than a quorum")},
 		"no health is known": {func(w *ft.World) {
 			for i := range w.Members {
