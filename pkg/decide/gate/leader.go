@@ -14,11 +14,14 @@ func MayVote(v *facts.View, learner *facts.HostedMember) reason.Finding {
 	q := question{View: v, subject: learner}
 	voters, _ := q.others(healthy)
 	staying, _ := q.others(func(m *facts.HostedMember) bool { return m.IsHealthy() && (!m.Leaves() || m.ID == v.Leader) })
-	other := unreached(v, learner, staying)
-	if other == nil && !hasClique(v, members{learner}, voters, facts.Quorum(v.Voters+1)) {
-		if other = unreached(v, learner, voters); other == nil {
-			return with(q.about(reason.LearnerWaitsForPeerLink), q.missingLink(voters).Other)
-		}
+	other, need := unreached(v, learner, staying), facts.Quorum(v.Voters+1)
+	missing := q.missingLink(append(slices.Clip(voters), learner))
+	if missing.Reason != "" {
+		// Beside a broken link, the larger quorum may need a voter that is about to go.
+		voters, _ = q.others(q.isUndisturbed)
+	}
+	if other == nil && !hasClique(v, members{learner}, voters, need) {
+		return with(q.about(reason.LearnerWaitsForPeerLink), missing.Other)
 	}
 	if other != nil {
 		return with(q.about(reason.LearnerWaitsForPeerLink), learner.Label()+" and "+other.Label())

@@ -34,6 +34,13 @@ func (q *question) others(stays func(*facts.HostedMember) bool) (staying members
 
 func healthy(m *facts.HostedMember) bool { return m.IsHealthy() }
 
+// isUndisturbed reports whether a voter is healthy, and no drain, install or open call is about to take it away.
+func (q *question) isUndisturbed(m *facts.HostedMember) bool {
+	called := slices.ContainsFunc(q.calls, func(c facts.OpenCall) bool { return c.Member == m.ID })
+	return m.IsHealthy() && !called &&
+		(m.Name == facts.BootstrapMember || q.Guarded(m.NodeName) && !freeToGo(m.Machine) && !q.MayBeInstalling(m.NodeName))
+}
+
 // without objects unless some voters, who are enough by their number, can also elect a leader and commit while the
 // subject is away. That must be so whether or not an open call lands (rule R10.6).
 func (q *question) without(staying members) reason.Finding {
@@ -58,6 +65,31 @@ func (q *question) without(staying members) reason.Finding {
 func waitsForCall(v *facts.View, m *facts.HostedMember, call facts.OpenCall) reason.Finding {
 	what := "the " + string(call.Kind) + " of " + v.Member(call.Member).Label()
 	return reason.Finding{Reason: reason.WaitingForOpenCall, Subject: m.Label(), Other: what}
+}
+
+// OpenPromotion objects to taking away a learner whose promotion may still land (rule R10.6). learner may be nil.
+func OpenPromotion(v *facts.View, learner *facts.HostedMember) reason.Finding {
+	switch {
+	case learner == nil:
+	case v.OpenCallsUnknown:
+		return reason.Finding{Reason: reason.OpenCallsUnknown, Subject: learner.Label()}
+	default:
+		call := facts.OpenCall{Kind: facts.CallPromote, ClusterID: v.ClusterID, Member: learner.ID}
+		if slices.Contains(v.OpenCalls, call) {
+			return waitsForCall(v, learner, call)
+		}
+	}
+	return reason.Finding{}
+}
+
+// missesOnlyLeader reports whether a subject that does not serve may reach a healthy voter, although not the leader. Its
+// vote is then needed as soon as that leader goes.
+func (q *question) missesOnlyLeader() bool {
+	if q.subject.IsHealthy() || q.Linked(q.subject.ID, q.Leader).Holds() {
+		return false
+	}
+	others, _ := q.others(healthy)
+	return slices.ContainsFunc(others, func(m *facts.HostedMember) bool { return !q.Linked(q.subject.ID, m.ID).Fails() })
 }
 
 // otherCall objects to a change of the voters while another call than this very one may still land.

@@ -32,6 +32,12 @@ func (q *question) quorumAgrees() reason.Finding {
 	if !HasQuorum(q.View) {
 		return counting(q.about(reason.NoHealthyQuorum), q.HealthyVoters, facts.Quorum(q.Voters))
 	}
+	if !q.subject.Learner && q.missesOnlyLeader() {
+		staying, _ := q.others(q.isUndisturbed)
+		if len(staying) < facts.Quorum(q.Voters-1) {
+			return with(q.about(reason.WaitingForPeerLink), q.subject.Label()+" and the leader")
+		}
+	}
 	if q.subject.Learner || q.Leader != 0 && q.Leader != q.subject.ID {
 		// The leader stays, and every healthy voter reaches it.
 		return reason.Finding{}

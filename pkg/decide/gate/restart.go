@@ -48,7 +48,9 @@ func (q *question) judgeRestart(hosts facts.Fact, status *facts.NodeStatus) (boo
 	case q.Topology == facts.TopologyUnknown:
 		return false, q.aboutNode(reason.TopologyUnknown)
 	case hosts.Fails():
-		return true, q.aboutNode(reason.NodeHostsNoVoter)
+		_, learner := q.MemberOn(q.node)
+		no := OpenPromotion(q.View, learner)
+		return no.Reason == "", cmp.Or(no, q.aboutNode(reason.NodeHostsNoVoter))
 	case !hosts.Holds():
 		return false, q.aboutNode(reason.HostedVoterUnknown)
 	case status.Target == 0 && !status.ManifestHeldUntil.IsZero():
@@ -59,7 +61,7 @@ func (q *question) judgeRestart(hosts facts.Fact, status *facts.NodeStatus) (boo
 	if busy := InstallBeside(q.View, q.node); busy != "" {
 		return false, with(q.aboutNode(reason.WaitingForOtherInstall), string(busy))
 	}
-	if q.subject.IsDown() {
+	if q.subject.IsDown() && !q.missesOnlyLeader() {
 		return true, q.aboutNode(reason.VoterIsDownAnyway)
 	}
 	if no := q.restartOfServingVoter(); no.Reason != "" {

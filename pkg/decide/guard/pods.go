@@ -61,9 +61,11 @@ func (p *draft) judgePod(n *guardedNode) Pod {
 	if n.guard.Deleting {
 		return kept(reason.GuardDeleting)
 	}
-	switch {
+	switch open := gate.OpenPromotion(p.View, n.learner); {
 	case n.voter != nil:
 		return p.judgeVoterGuard(n)
+	case open.Reason != "" && !n.wantsGuard() && !finished(n.guard):
+		return Pod{Action: PodKeep, Refused: PodDelete, Finding: open}
 	case n.learner == nil || !n.learnerStays:
 		return deleted(reason.GuardStandsForNoMember)
 	case n.cordoned():

@@ -82,12 +82,13 @@ func bridge(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
 		_, cut := v.BrokenLinkOf(m.ID)
 		return cut
 	}
-	if leader == nil || !isCut(leader) || !leader.IsHealthy() || !gate.HasQuorum(v) || v.Contradiction != "" || v.Planned() != "" ||
+	if leader == nil || !isCut(leader) || !leader.IsHealthy() || !gate.HasQuorum(v) || v.Contradiction != "" ||
 		!v.LeaderMoveList.Holds() || slices.ContainsFunc(v.LeaderMoves, func(l facts.LeaderMove) bool { return l.Ago < linkInterval }) {
 		return nil
 	}
 	for _, m := range gate.Successors(v, leader) {
-		if !isCut(m) {
+		// A restart elsewhere is not waited for: that member may need a leader which it reaches in order to finish.
+		if !isCut(m) && (v.Planned() == "" || m.NodeName != v.Planned()) {
 			return m
 		}
 	}
