@@ -4,6 +4,9 @@ import (
 	"reflect"
 	"testing"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
@@ -16,7 +19,7 @@ import (
 
 func sameMembership(a, b *membership.Decision) bool {
 	return a.Action == b.Action && a.Target == b.Target && a.PeerURL == b.PeerURL && a.MoveLeaderTo == b.MoveLeaderTo &&
-		a.Finding == b.Finding && a.Endpoints == b.Endpoints && a.ClusterID == b.ClusterID && a.MemberDigest == b.MemberDigest &&
+		a.Permit == b.Permit && a.Finding == b.Finding && a.Endpoints == b.Endpoints && a.ClusterID == b.ClusterID && a.MemberDigest == b.MemberDigest &&
 		sameItems(a.Refused, b.Refused) && sameItems(a.Warnings, b.Warnings)
 }
 
@@ -31,7 +34,7 @@ func sameGuards(a, b *guard.Decision) bool {
 
 func sameRollout(a, b *rollout.Decision) bool {
 	return a.Create == b.Create && a.Next == b.Next && a.Step == b.Step && a.Hold == b.Hold && a.Stable == b.Stable &&
-		a.Finding == b.Finding && sameItems(a.Install, b.Install)
+		a.Restart == b.Restart && a.Finding == b.Finding && sameItems(a.Install, b.Install)
 }
 
 func sameItems[T comparable](a, b []T) bool {
@@ -59,6 +62,8 @@ func checkEquality[T any](t *testing.T, same func(a, b *T) bool, original T) {
 	t.Helper()
 	changed := original
 	fields := 0
+	// Only the gate can make a Permit.
+	permit, _ := gate.AskNode(facts.NewView(new(factstest.New())), gate.Install, factstest.A.Node())
 	var walk func(v reflect.Value, name string)
 	differs := func(name string) {
 		fields++
@@ -71,6 +76,10 @@ func checkEquality[T any](t *testing.T, same func(a, b *T) bool, original T) {
 		kept.Set(v)
 		switch v.Kind() {
 		case reflect.Struct:
+			if v.Type() == reflect.TypeOf(permit) {
+				v.Set(reflect.ValueOf(permit))
+				break
+			}
 			for i := range v.NumField() {
 				walk(v.Field(i), name+"."+v.Type().Field(i).Name)
 			}

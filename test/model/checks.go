@@ -48,6 +48,8 @@ func (e *examiner) checkOrder(s *state, t *truth, d *decisions) string {
 	slices.Reverse(snap.APIServerNodes)
 	slices.Reverse(snap.Guards)
 	slices.Reverse(snap.Endpoints)
+	slices.Reverse(snap.Links)
+	slices.Reverse(snap.OpenCalls)
 	if again := e.cores.decide(snap); !reflect.DeepEqual(*d, again) {
 		return "I7: the same facts in another order give another decision"
 	}
@@ -94,8 +96,21 @@ func (e *examiner) checkMove(s *state, t *truth, d *decisions, m *step) string {
 		if s.slots[i].member != noMember {
 			return "I8: a deleting machine loses the hook although its member is listed"
 		}
-	case opInstall, opMakeInstaller:
+	case opUpdatePeerURL:
+		if d.membership.PeerURL != newPeerURLs[i][0] {
+			return "R5.5: a member gets a peer URL that is not its node's"
+		}
+		return e.checkJudged(s, d)
+	case opMoveLeader, opHandOver, opLeaveCutLink:
+		return e.checkTransfer(s, t, m)
+	case faultAdvisedHostLoss, faultAdvisedRemoval:
+		return e.checkAdvice(s, t, m)
+	case opInstall, opMakeInstaller, opMakeRestarter:
 		return e.checkInstall(s, t, i)
+	case restartLands:
+		if mayRestart(&d.rollout, i) {
+			return e.checkInstall(s, t, i)
+		}
 	case installLands:
 		// What the operator would stop at its next pass is a race that nobody can win.
 		if e.permits(d, i) {
@@ -165,7 +180,7 @@ func (e *examiner) checkPromotion(s *state, t *truth, d *decisions, m *step) str
 	case t.voters > 1 && count(t.connected) < after.quorum:
 		return "I5: a promotion after which the quorum rests on the new vote"
 	}
-	if what := cmp.Or(e.checkSecondVote(s, t, int(m.slot)), e.checkGoing(s, t, &m.to, &after)); what != "" {
+	if what := cmp.Or(e.checkNewVote(s, t, int(m.slot)), e.checkSecondVote(s, t, int(m.slot)), e.checkGoing(s, t, &m.to, &after)); what != "" {
 		return what
 	}
 	return e.checkJudged(s, d)
@@ -173,8 +188,8 @@ func (e *examiner) checkPromotion(s *state, t *truth, d *decisions, m *step) str
 
 // checkGoing: if the voters that are not about to go down were a quorum before a move of the operator, they are after.
 func (e *examiner) checkGoing(s *state, t *truth, to *state, after *truth) string {
-	before := count(t.connected&^e.going(s)) >= t.quorum
-	if e.spares(to, after) && before && count(after.connected&^e.going(to)) < after.quorum {
+	before := e.keepQuorum(s, t, t.alive&^e.going(s))
+	if e.spares(to, after) && before && !e.keepQuorum(to, after, after.alive&^e.going(to)) {
 		return "I5: after this change the drains and installs that are under way would take the quorum"
 	}
 	return ""
@@ -192,7 +207,11 @@ func (e *examiner) checkRemoval(s *state, t *truth, d *decisions, m *step) strin
 		return "I5: a removal takes the quorum"
 	}
 	if c.member == voter {
-		remaining := t.seen &^ bit(i)
+		// An election may cut off further voters, and an open call may remove one.
+		remaining := after.seen
+		if t.seen&bit(i) != 0 {
+			remaining &^= e.votersThat(s, func(c *slot) bool { return c.open&openRemoval != 0 })
+		}
 		if count(remaining) < majority(t.voters-1) {
 			return fmt.Sprintf("I1: %d healthy voters remain of %d", count(remaining), t.voters-1)
 		}
@@ -219,7 +238,7 @@ func (e *examiner) checkRemoval(s *state, t *truth, d *decisions, m *step) strin
 
 // checkNextLeader keeps rule R6.7: whoever leads, leadership moves to a healthy voter whose Machine stays, if there is one.
 func (e *examiner) checkNextLeader(s *state, t *truth, subject int) string {
-	if s.slots[subject].member != voter {
+	if s.slots[subject].member != voter || e.hasLinks() && (e.anyCut(s) || t.leader != subject) {
 		return ""
 	}
 	snap := e.other.draw(e.world, s, t)
@@ -278,19 +297,28 @@ func (e *examiner) permits(d *decisions, i int) bool {
 // checkInstall keeps I11 and I15.
 func (e *examiner) checkInstall(s *state, t *truth, i int) string {
 	growsBack := e.unsafe && t.voters < min(e.size(s), 3)
-	if s.slots[i].member != voter || t.connected&bit(i) == 0 || !e.spares(s, t) && !growsBack {
+	if t.alive&bit(i) == 0 || !e.spares(s, t) && !growsBack {
 		return ""
 	}
-	others := t.connected &^ e.going(s) &^ e.unheld(s) &^ bit(i)
-	if count(others) < t.quorum {
-		return fmt.Sprintf("I11: a voter is restarted while %d others stay up of %d voters", count(others), t.voters)
+	others := t.alive &^ e.going(s) &^ e.unheld(s) &^ bit(i)
+	if e.isMissed(s, t, others, i) {
+		return fmt.Sprintf("I11: a voter is restarted while %s stay up of %d voters, and are no quorum", maskWords(others), t.voters)
+	}
+	if t.connected&bit(i) == 0 {
+		return ""
 	}
 	for j := range e.slots {
-		if c := &s.slots[j]; j != i && c.member == voter && c.ready && (c.landed && c.etcd != running || c.installer != noInstaller) {
+		if c := &s.slots[j]; j != i && c.member == voter && c.ready && (c.landed && c.etcd != running || c.installer != noInstaller || c.restarter != noRestarter) {
 			return "I15: a voter is restarted while an install keeps " + letter(j) + " away, or is about to"
 		}
 	}
 	return ""
+}
+
+// isMissed reports whether the voters that stay are no quorum without voter i. One that does not talk to the leader is
+// missed only if they are a quorum with it, as they may be under the next leader.
+func (e *examiner) isMissed(s *state, t *truth, stay uint16, i int) bool {
+	return !e.keepQuorum(s, t, stay) && (t.connected&bit(i) != 0 || e.keepQuorum(s, t, stay|bit(i)))
 }
 
 // checkEviction keeps I10: a drain that has passed leaves a quorum, counting as healthy whoever failed within the last
@@ -298,17 +326,21 @@ func (e *examiner) checkInstall(s *state, t *truth, i int) string {
 func (e *examiner) checkEviction(s *state, t *truth, m *step) string {
 	i := int(m.slot)
 	c := &s.slots[i]
-	if c.member != voter || t.connected&bit(i) == 0 || c.granted || c.exposed || c.fresh || !e.spares(s, t) {
+	if t.alive&bit(i) == 0 || c.granted || c.exposed || c.fresh || !e.spares(s, t) {
 		return ""
 	}
-	stay := t.connected &^ e.going(s)
+	stay := t.alive &^ e.going(s)
 	for j := range e.slots {
 		if s.slots[j].member == voter && s.slots[j].fresh {
 			stay |= bit(j)
 		}
 	}
 	stay &^= bit(i)
-	if count(stay) >= t.quorum {
+	judged := s
+	if m.kind != opDeleteGuard {
+		judged = e.withoutFreshLink(s)
+	}
+	if !e.isMissed(judged, t, stay, i) {
 		return ""
 	}
 	how := "the budget allows"
@@ -318,7 +350,7 @@ func (e *examiner) checkEviction(s *state, t *truth, m *step) string {
 	case !s.asked(i):
 		how = "the budget is not asked about"
 	}
-	return fmt.Sprintf("I10: %s a drain of %s that leaves %d of %d voters", how, letter(i), count(stay), t.voters)
+	return fmt.Sprintf("I10: %s a drain of %s that leaves %d of %d voters, which are no quorum", how, letter(i), count(stay), t.voters)
 }
 
 // isGoal: all machines are current and none is deleting, as many vote as should (those of the machines, up to desired + 1), all are healthy and guarded, nobody is
@@ -341,6 +373,9 @@ func (e *examiner) isGoal(s *state, t *truth, d *decisions) bool {
 			return false
 		}
 		if c.target != noRevision && c.member != noMember || c.database != dense {
+			return false
+		}
+		if c.moved != notMoved || c.open != 0 || c.unreached != 0 && e.fate != linkStays {
 			return false
 		}
 		if c.learns() {
@@ -446,6 +481,9 @@ func (d *decisions) findings() func(func(reason.Finding) bool) {
 		if !all(d.membership.Finding) || !all(d.guard.Finding) || !all(d.rollout.Finding) || !all(d.rollout.Create.Finding) {
 			return
 		}
+		if !all(d.aboutLeader) || d.rollout.Restart.Node != "" && !all(d.rollout.Restart.Finding) {
+			return
+		}
 		for i := range d.membership.Refused {
 			if !all(d.membership.Refused[i].Finding) {
 				return
@@ -521,6 +559,10 @@ func (x *exploration) cite(d *decisions) {
 	for i := range d.rollout.Install {
 		note(d.rollout.Install[i].Finding, d.rollout.Install[i].Answer == rollout.MustWait)
 	}
+	if restart := d.rollout.Restart; restart.Node != "" {
+		note(restart.Finding, restart.Answer == rollout.MustWait)
+	}
+	note(d.aboutLeader, false)
 	note(d.rollout.Finding, d.rollout.Step == rollout.NoStep)
 }
 
@@ -568,6 +610,12 @@ func (e *examiner) checkBlind(s *state, t *truth, d *decisions) string {
 	}
 	if d.defrag.Step == defrag.Defragment && seeing.defrag.Step != defrag.Defragment {
 		return "I4: a member is defragmented without knowing " + blindNames[s.blind]
+	}
+	if d.leaderTo != 0 && seeing.leaderTo == 0 && seeing.rollout.Hold == "" && seeing.defrag.Hold == "" {
+		return "I4: leadership is moved without knowing " + blindNames[s.blind]
+	}
+	if d.rollout.Restart.Permit.Granted() && !seeing.rollout.Restart.Permit.Granted() && seeing.rollout.Next == "" {
+		return "I4: a member is restarted at its new address without knowing " + blindNames[s.blind]
 	}
 	if d.rollout.Create.Allowed && !seeing.rollout.Create.Allowed {
 		return "I4: a revision is created without knowing " + blindNames[s.blind]

@@ -19,11 +19,12 @@ const (
 )
 
 // defragment is the controller. It may give the lock back while the member is still away: its request times out, or it crashes.
-func (w *world) defragment(s *state, d *defrag.Decision, out []step) []step {
+func (w *world) defragment(s *state, t *truth, d *defrag.Decision, out []step) []step {
 	switch i := slotOfMember(d.Member); {
 	case d.Step == defrag.MoveLeader:
-		return w.step(s, out, opMoveLeader, i, func(n *state) { n.leader = uint8(slotOfMember(d.MoveLeaderTo)) })
+		return w.moveLeader(s, t, out, opMoveLeader, d.MoveLeaderTo)
 	case d.Step == defrag.Defragment:
+		out = w.delay(s, out, faultLateDefragmentation, i, openDefragmentation)
 		return w.step(s, out, opDefragment, i, func(n *state) { n.locked, n.slots[i].database = uint8(i+1), requested })
 	case s.locked != 0 && s.slots[s.locked-1].database != requested:
 		return w.step(s, out, opUnlock, -1, func(n *state) { n.locked = 0 })
@@ -57,7 +58,9 @@ func (e *examiner) checkLock(s *state, t *truth, m *step) string {
 		switch {
 		case t.connected&^e.going(s)&^e.unheld(s) != t.voterMask:
 			return "R18.2: a member is defragmented while a voter is away, or about to be"
-		case int(m.slot) == int(s.leader):
+		case !e.keepQuorum(s, t, t.alive&^bit(int(m.slot))):
+			return "R21.1: a member is defragmented although the others cannot do without it"
+		case int(m.slot) == t.leader:
 			return "R18.1: the leader is defragmented"
 		}
 	}

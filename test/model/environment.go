@@ -17,9 +17,12 @@ func (w *world) environmentMoves(s *state, t *truth, d *decisions, out []step) [
 		out = w.migrationMoves(s, i, out)
 		out = w.upkeepMoves(s, i, out)
 		out = w.databaseMoves(s, i, out)
+		out = w.callMoves(s, t, i, out)
+		out = w.addressMoves(s, t, i, out)
 		out = w.peopleMoves(s, t, i, out)
 		out = w.timeMoves(s, t, d, i, out)
 	}
+	out = w.linkMoves(s, t, d, out)
 	if w.computationLags(s) {
 		out = w.step(s, out, evictionsAreComputed, -1, w.compute)
 	}
@@ -116,7 +119,7 @@ func (w *world) hostMoves(s *state, t *truth, i int, out []step) []step {
 			n.slots[i].installIsDone()
 		})
 	}
-	if c.serving() && t.hasQuorum {
+	if c.learns() && w.follows(s, t, i) {
 		switch c.member {
 		case unstartedLearner:
 			out = w.step(s, out, learnerStarts, i, func(n *state) { n.slots[i].member = laggingLearner })
@@ -292,7 +295,8 @@ func (w *world) upkeepMoves(s *state, i int, out []step) []step {
 			}
 		})
 	}
-	if c.upkeep != noUpkeep && c.host != rebooting {
+	insists := w.fate == linkStays && c.upkeep == upkeepEvicts && w.cutOff(s, i) != 0
+	if c.upkeep != noUpkeep && c.host != rebooting && !insists {
 		out = w.step(s, out, upkeepEnds, i, func(n *state) { n.slots[i].upkeep = noUpkeep })
 	}
 	return out
@@ -337,7 +341,7 @@ func (w *world) isLost(s *state, i int) bool {
 }
 
 // timeMoves: how long the operator has observed something, in the steps that decisions tell apart. Only where a step can
-// matter: a member that waits to be counted dead, or whose guard does.
+// matter: a member that waits to be counted dead, or whose guard does, or for whose repair a hold may yield.
 func (w *world) timeMoves(s *state, t *truth, d *decisions, i int, out []step) []step {
 	c := &s.slots[i]
 	if c.backOff {
@@ -346,24 +350,25 @@ func (w *world) timeMoves(s *state, t *truth, d *decisions, i int, out []step) [
 	if c.fresh && t.answered && w.reactedTo(s, d, i) {
 		out = w.step(s, out, probePeriodPasses, i, func(n *state) { n.slots[i].fresh = false })
 	}
-	waits := c.member == voter && t.answered && t.seen&bit(i) == 0 && (c.machine != live || c.cordoned() || c.cut == withoutData)
+	held := w.held(s, i) && (c.current != latestRevision || c.etcd == noProcess || c.moved != notMoved)
+	waits := c.member == voter && t.answered && t.seen&bit(i) == 0 && (c.machine != live || c.cordoned() || c.cut == withoutData || held)
 	if c.learns() && t.listReadable && !w.claimed(s, i) {
 		waits = true
 	}
-	if waits && !c.fresh && c.down < c.longestDown() {
+	if waits && !c.fresh && c.down < c.longestDown(held) {
 		out = w.step(s, out, timePasses, i, func(n *state) { n.slots[i].down++ })
 	}
 	return out
 }
 
 // longestDown is how long an outage can last: a restart less than 5 minutes, a reboot less than 10.
-func (c *slot) longestDown() duration {
+func (c *slot) longestDown(held bool) duration {
 	switch {
 	case c.host == rebooting:
 		return fiveMinutes
 	case c.etcd == restarting && c.kubeletWorks():
 		return halfMinute
-	case c.cut == withoutData && c.machine != deleting:
+	case (c.cut == withoutData || held) && c.machine != deleting:
 		return fiveMinutes
 	case c.machine == live:
 		return halfMinute
@@ -382,6 +387,10 @@ func (w *world) reactedTo(s *state, d *decisions, i int) bool {
 	if c.guard == guardRunning && c.kubeletWorks() && c.guardReady != c.readyz() {
 		return false
 	}
+	return w.budgetIsSettled(s, d)
+}
+
+func (w *world) budgetIsSettled(s *state, d *decisions) bool {
 	if d.guard.Budget != guard.KeepBudget || w.computationLags(s) {
 		return false
 	}

@@ -5,6 +5,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -89,8 +90,10 @@ type exploration struct {
 	transitions uint64
 	seconds     float64
 	taken       [moveKinds]uint64
-	cited       map[citation]uint64
-	violation   *violation
+	// carriedOut counts the moves that took a member away with the gate's permission.
+	carriedOut map[gate.Purpose]uint64
+	cited      map[citation]uint64
+	violation  *violation
 	// found, the number of states, and violationTrace remain when the states are forgotten.
 	found          uint32
 	violationTrace string
@@ -137,9 +140,9 @@ func newExaminer(w *world, c cores) *examiner {
 func (e *examiner) successors(s *state) (truth, decisions, []step) {
 	t := e.truth(s)
 	d := e.cores.decide(e.scene.draw(e.world, s, &t))
-	steps := e.operatorMoves(s, &t, &d, e.cores.guardsFirst, e.steps[:0])
+	steps := e.operatorMoves(s, &t, &d, &e.cores, e.steps[:0])
 	steps = e.environmentMoves(s, &t, &d, steps)
-	steps = e.faultMoves(s, &t, steps)
+	steps = e.faultMoves(s, &t, &d, steps)
 	e.steps = steps
 	return t, d, steps
 }
@@ -150,7 +153,7 @@ const mostStates = 20_000_000
 // explore visits every state that can be reached, nearest first, and stops at the first violation.
 func explore(w *world, c cores) *exploration {
 	begin := time.Now()
-	x := &exploration{world: w, cores: c, states: newStore(w.slots + 2), cited: map[citation]uint64{}}
+	x := &exploration{world: w, cores: c, states: newStore(stride(w.slots)), cited: map[citation]uint64{}, carriedOut: map[gate.Purpose]uint64{}}
 	e := newExaminer(w, c)
 	var k key
 	s := w.initial()
@@ -161,7 +164,7 @@ func explore(w *world, c cores) *exploration {
 			x.violation = &violation{what: "the world is too large for this exploration", at: id}
 			break
 		}
-		s.unpack(x.states.at(id))
+		s.unpack(x.slots, x.states.at(id))
 		x.visit(e, id, &s)
 	}
 	x.offsets = append(x.offsets, uint32(len(x.edges)))
@@ -193,6 +196,9 @@ func (x *exploration) visit(e *examiner, id uint32, s *state) {
 		to := &steps[i]
 		x.transitions++
 		x.taken[to.kind]++
+		if purpose := purposeOf(s, &d, to); purpose != "" {
+			x.carriedOut[purpose]++
+		}
 		if what := e.checkMove(s, &t, &d, to); what != "" {
 			broken := *to
 			x.violation = &violation{what: what, at: id, move: &broken}
@@ -271,7 +277,7 @@ func (x *exploration) trace() string {
 	var s state
 	var k key
 	for i := len(path) - 1; i > 0; i-- {
-		s.unpack(x.states.at(path[i]))
+		s.unpack(x.slots, x.states.at(path[i]))
 		_, _, steps := e.successors(&s)
 		for j := range steps {
 			if same(steps[j].to.pack(x.slots, &k), x.states.at(path[i-1])) {
@@ -280,7 +286,7 @@ func (x *exploration) trace() string {
 			}
 		}
 	}
-	s.unpack(x.states.at(x.violation.at))
+	s.unpack(x.slots, x.states.at(x.violation.at))
 	out += e.describe(&s)
 	if m := x.violation.move; m != nil {
 		out += "then: " + e.wordsOf(m) + "\n" + e.describe(&m.to)

@@ -33,11 +33,15 @@ const (
 	fragmentation
 	resize
 	holding
+	linkCut
+	lateCall
+	newAddress
+	followedAdvice
 	blinding
 	faultKinds
 )
 
-// bitsPerFault is the room of one counter in a packed state; faultKinds counters share a word.
+// bitsPerFault is the room of one counter in a packed state.
 const bitsPerFault = 2
 
 var faultNames = [faultKinds]string{
@@ -70,11 +74,15 @@ var faultNames = [faultKinds]string{
 	holding:            "beginnings and ends of a hold",
 	fragmentation:      "fragmented databases",
 	resize:             "changes of size",
+	linkCut:            "cut links",
+	lateCall:           "late calls",
+	newAddress:         "new addresses",
+	followedAdvice:     "last resorts",
 	blinding:           "unreadable facts",
 }
 
 // involuntary faults take a voter down without asking anybody.
-var involuntary = [...]fault{hostDeath, memberCrash, peerCut, drainExclusion, guardEnd, manifestLoss, dataLoss}
+var involuntary = [...]fault{hostDeath, memberCrash, peerCut, drainExclusion, guardEnd, manifestLoss, dataLoss, linkCut}
 
 // blindness is the one fact, or kind of object, that is not readable or not so at the moment.
 type blindness uint8
@@ -99,6 +107,8 @@ const (
 	blindToAddress
 	blindToAlarms
 	blindToData
+	blindToLinks
+	blindToCalls
 	blindKinds
 )
 
@@ -121,6 +131,8 @@ var blindNames = [blindKinds]string{
 	blindToPeerURL:      "the peer URLs of the first member",
 	blindToAddress:      "the old address of the first member's host (it reports another one)",
 	blindToAlarms:       "the alarms of etcd",
+	blindToLinks:        "the links",
+	blindToCalls:        "the open calls",
 	blindToData:         "whether the voters hold the same data",
 }
 

@@ -1,7 +1,7 @@
 package model
 
 // faultMoves appends every fault that is still granted.
-func (w *world) faultMoves(s *state, t *truth, out []step) []step {
+func (w *world) faultMoves(s *state, t *truth, d *decisions, out []step) []step {
 	for i := range w.slots {
 		if s.slots[i] == (slot{}) {
 			continue
@@ -12,6 +12,8 @@ func (w *world) faultMoves(s *state, t *truth, out []step) []step {
 	if i := w.freeSlot(s); i >= 0 && w.machineAPI {
 		out = w.spend(s, out, extraMachine, faultExtraMachine, i, true, func(n *state) { w.newMachine(n, i) })
 	}
+	out = w.linkFaults(s, t, out)
+	out = w.adviceFaults(s, d, out)
 	out = w.spend(s, out, revisionWish, faultRevisionWish, -1, !s.wanted, func(n *state) { n.wanted = true })
 	out = w.spend(s, out, holding, faultHold, -1, true, func(*state) {})
 	if w.somethingToForget(s) {
@@ -75,7 +77,7 @@ func (w *world) faultsOfMachine(s *state, i int, out []step) []step {
 func (w *world) faultsOfHost(s *state, t *truth, i int, out []step) []step {
 	c := &s.slots[i]
 	// A voter that fails is not held against anybody until a probe period has passed.
-	failing := t.connected&bit(i) != 0
+	failing := t.alive&bit(i) != 0
 	out = w.spend(s, out, hostDeath, faultHostDeath, i, c.host == up || c.host == rebooting, func(n *state) {
 		n.slots[i].host, n.slots[i].fresh = dead, c.fresh || failing
 	})
@@ -103,6 +105,8 @@ func (w *world) faultsOfHost(s *state, t *truth, i int, out []step) []step {
 		n.slots[i].cut, n.slots[i].fresh = withoutData, c.fresh || failing
 	})
 	out = w.spend(s, out, fragmentation, faultFragmentation, i, c.member == voter && c.database == dense, func(n *state) { n.slots[i].database = fragmented })
+	out = w.spend(s, out, newAddress, faultNewAddress, i, failing && c.kubeletWorks() && c.moved == notMoved,
+		func(n *state) { n.slots[i].moved = servesAtOld })
 	out = w.spend(s, out, lostNode, faultLostNode, i, c.node && c.host == dead, func(n *state) { n.slots[i].loseNode() })
 	return w.spend(s, out, guardEnd, faultGuardEnd, i, c.guard == guardRunning && !c.guardDeleting, func(n *state) {
 		n.slots[i].guard, n.slots[i].guardReady, n.slots[i].exposed = guardFinished, false, true
@@ -110,9 +114,16 @@ func (w *world) faultsOfHost(s *state, t *truth, i int, out []step) []step {
 	})
 }
 
+func (f *faults) total() (sum int) {
+	for _, n := range f {
+		sum += int(n)
+	}
+	return sum
+}
+
 // spend appends a fault if it is possible and still granted.
 func (w *world) spend(s *state, out []step, f fault, kind moveKind, i int, possible bool, change func(*state)) []step {
-	if !possible || s.left[f] == 0 {
+	if !possible || s.left[f] == 0 || w.most > 0 && w.granted.total()-s.left.total() >= w.most {
 		return out
 	}
 	return w.step(s, out, kind, i, func(n *state) {

@@ -33,11 +33,15 @@ func (sc *scene) drawHold(w *world, s *state) {
 
 // checkHold keeps rule R20.2: the operator starts nothing that takes away a held voter which serves.
 func (e *examiner) checkHold(s *state, t *truth, m *step) string {
-	if m.kind != opInstall && m.kind != opDefragment && m.kind != opMoveLeader {
+	if m.kind != opInstall && m.kind != opDefragment && m.kind != opMoveLeader && m.kind != opMakeRestarter {
 		return ""
 	}
-	if i := int(m.slot); e.held(s, i) && t.connected&bit(i) != 0 {
+	switch i := int(m.slot); {
+	case !e.held(s, i):
+	case t.connected&bit(i) != 0:
 		return "R20.2: a voter is disrupted under a hold"
+	case s.slots[i].member == voter && s.slots[i].down < fiveMinutes:
+		return "R20.3: a fault of seconds lifts a hold"
 	}
 	return ""
 }
@@ -52,6 +56,9 @@ func (e *examiner) withHeldWorkDone(s *state) (done *state, ok bool) {
 	for i := range e.slots {
 		if c := &done.slots[i]; e.held(s, i) && c.member == voter {
 			c.current, c.database, c.guardOld = latestRevision, dense, false
+			if c.moved == servesAtOld && c.restarter == noRestarter {
+				c.moved = notMoved
+			}
 			if c.unreported && c.installer == noInstaller && !c.landed {
 				// Neither the status nor a pod has this target any more.
 				c.forgetInstall()

@@ -52,7 +52,7 @@ func TestTheAuthorityFitsIntoAPackedState(t *testing.T) {
 	for _, w := range migrationWorlds() {
 		var s, back state
 		s.slots[w.slots-1].api, s.left = migratesToMachineAPI, w.granted
-		if back.unpack(s.pack(w.slots, new(key))); back != s {
+		if back.unpack(w.slots, s.pack(w.slots, new(key))); back != s {
 			t.Errorf("%s: the packed state has no room for %d slots", w.name, w.slots)
 		}
 	}

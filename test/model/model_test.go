@@ -3,6 +3,7 @@ package model
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -24,6 +25,18 @@ func TestModel(t *testing.T) {
 	explored := exploreAll(t, defaultWorlds(), leastStates)
 	checkTaken(t, explored)
 	checkCited(t, explored)
+	checkPurposes(t, explored[0])
+}
+
+// TestOneWorld explores the worlds whose names match MODEL_WORLD, for work on a single rule.
+func TestOneWorld(t *testing.T) {
+	pattern := os.Getenv("MODEL_WORLD")
+	if pattern == "" {
+		t.Skip("MODEL_WORLD is not set")
+	}
+	name := regexp.MustCompile(pattern)
+	worlds := slices.Concat(defaultWorlds(), fullWorlds())
+	exploreAll(t, slices.DeleteFunc(worlds, func(w *world) bool { return !name.MatchString(w.name) }), 1)
 }
 
 // TestModelFull explores the larger worlds as well.
@@ -71,7 +84,7 @@ func exploreAll(t *testing.T, worlds []*world, least uint64) []*exploration {
 
 // neverTaken are moves that no world of the default size takes, with the reason.
 var neverTaken = map[moveKind]string{
-	faultHold: "only the worlds of TestHolds grant it",
+	faultAdvisedRemoval: "only a corrupt or unstarted voter gets this advice, and no world has one",
 }
 
 func checkTaken(t *testing.T, explored []*exploration) {
@@ -90,12 +103,13 @@ func checkTaken(t *testing.T, explored []*exploration) {
 
 // neverRefuse are rules that are never the ground of a refusal, with the reason; they must be cited otherwise.
 var neverRefuse = map[reason.Rule]string{
-	reason.R1_5: "it reports an even number of voters in a warning",
-	reason.R4_1: "it asks for the hook on every machine that stays, and refuses nothing",
-	reason.R4_2: "it repairs a hook, and refuses nothing",
-	reason.R4_7: "it names a voter whose hook is ignored in a warning; R5.1 and R8.2 refuse",
-	reason.R5_3: "it reports a learner that makes no progress in a warning; R5.2 refuses",
-	reason.R9_5: "it names what else holds a machine that the operator has let go",
+	reason.R1_5:  "it reports an even number of voters in a warning",
+	reason.R4_1:  "it asks for the hook on every machine that stays, and refuses nothing",
+	reason.R4_2:  "it repairs a hook, and refuses nothing",
+	reason.R4_7:  "it names a voter whose hook is ignored in a warning; R5.1 and R8.2 refuse",
+	reason.R5_3:  "it reports a learner that makes no progress in a warning; R5.2 refuses",
+	reason.R9_5:  "it names what else holds a machine that the operator has let go",
+	reason.R21_3: "it moves leadership; only the controller says that a removal waits for that",
 }
 
 func checkCited(t *testing.T, explored []*exploration) {
@@ -114,7 +128,8 @@ func checkCited(t *testing.T, explored []*exploration) {
 	var lines, silent []string
 	// Only the controllers give the Reasons of R10.2 and R19. A world without a functional Machine API has no Machine that R2.3
 	// could leave alone, and none begins with a bootstrap member, of which R15.2 speaks; small worlds have both.
-	seen := map[reason.Rule]bool{reason.R10_2: true, reason.R19: true, reason.R2_3: true, reason.R15_2: true}
+	// R21.4 is a report beside the decisions.
+	seen := map[reason.Rule]bool{reason.R10_2: true, reason.R19: true, reason.R2_3: true, reason.R15_2: true, reason.R21_4: true}
 	for _, entry := range reason.Entries {
 		if slices.Contains([]string{"Certificates", "Backups", "Restores", "Defragmentation", "Slow disks", "Holds", "Hosts"}, entry.Group) {
 			// pkg/decide/certificates, backup and restore have worlds of their own.

@@ -24,6 +24,11 @@ const (
 	opMoveLeader
 	opDefragment
 	opUnlock
+	opHandOver
+	opLeaveCutLink
+	opMakeRestarter
+	opStopRestarter
+	opUpdatePeerURL
 
 	// Moves of the environment that nobody has to be afraid of.
 	machineAppears
@@ -64,6 +69,13 @@ const (
 	sizeIsChanged
 	defragmentationBegins
 	defragmentationEnds
+	linkIsReported
+	linkIsRepaired
+	cutMachineIsDeleted
+	callsAreRuledOut
+	restartLands
+	restarterIsGone
+	addressIsPublished
 
 	// Faults, each with a budget.
 	faultDeletion
@@ -94,6 +106,20 @@ const (
 	faultFragmentation
 	faultHold
 	faultBlinding
+	faultLinkCut
+	faultOneWayCut
+	faultLateRemoval
+	faultLatePromotion
+	faultLateDefragmentation
+	faultNewAddress
+	faultAdvisedHostLoss
+	faultAdvisedRemoval
+
+	// Moves that need no budget, and that may never happen.
+	chanceLinkHeals
+	chanceRemovalLands
+	chancePromotionLands
+	chanceDefragmentationLands
 
 	moveKinds
 )
@@ -119,6 +145,11 @@ var moveWords = [moveKinds]string{
 	opMoveLeader:        "operator: have % hand over leadership",
 	opDefragment:        "operator: take the lock, and ask % to defragment",
 	opUnlock:            "operator: give back the lock",
+	opHandOver:          "operator: have % hand over leadership before its removal",
+	opLeaveCutLink:      "operator: have % hand over leadership because of its cut link",
+	opMakeRestarter:     "operator: make the pod that restarts % at its new address",
+	opStopRestarter:     "operator: delete the pod that restarts %",
+	opUpdatePeerURL:     "operator: update the peer URL of %",
 
 	machineAppears:           "a replacement machine % appears",
 	hostComesUp:              "host % comes up and its node appears",
@@ -158,38 +189,58 @@ var moveWords = [moveKinds]string{
 	sizeIsChanged:            "an administrator changes the size in the install-config",
 	defragmentationBegins:    "% begins to defragment",
 	defragmentationEnds:      "% has defragmented",
+	linkIsReported:           "a probe period passes for the cut link",
+	linkIsRepaired:           "an administrator repairs a link of %",
+	cutMachineIsDeleted:      "an administrator deletes machine % because of its cut link",
+	callsAreRuledOut:         "all voters were healthy for long, which rules out the calls about %",
+	restartLands:             "the pod restarts % at its new address",
+	restarterIsGone:          "the deleted pod that would restart % is gone",
+	addressIsPublished:       "% publishes its new client URL",
 
-	faultDeletion:           "a person deletes machine %",
-	faultHostDeath:          "host % dies",
-	faultKubeletStop:        "the kubelet on % stops for good",
-	faultMemberCrash:        "etcd on % crashes",
-	faultOperatorCrash:      "the operator crashes and starts again",
-	faultHookStrip:          "a person strips the hook from machine %",
-	faultHookTheft:          "somebody overwrites the owner of the hook of machine %",
-	faultUpkeep:             "an upgrade cordons %",
-	faultRevisionWish:       "a person changes etcd's configuration",
-	faultOperatorCut:        "the operator alone cannot reach %",
-	faultPeerCut:            "% is cut off from its peers",
-	faultExtraMachine:       "a person adds machine %",
-	faultFailedProvisioning: "machine % fails before it has a host",
-	faultLostAddresses:      "machine % loses its addresses",
-	faultReusedAddress:      "a replacement machine % appears with the address of a lost host",
-	faultForcedDeletion:     "a person force-deletes machine %",
-	faultLostNode:           "somebody deletes the node of the lost host %",
-	faultDrainExclusion:     "a person excludes machine % from draining",
-	faultGuardEnd:           "the guard on % ends",
-	faultGuardChange:        "all guards differ from what is wanted now",
-	faultForeignHook:        "somebody adds another hook to machine %",
-	faultMigration:          "machine % begins to migrate to the other API",
-	faultInstallerLoss:      "the installer pod on % fails before it has done anything",
-	faultManifestLoss:       "the manifest of etcd on % is lost",
-	faultDataLoss:           "the data of etcd on % are lost",
-	faultHold:               "an administrator's hold begins or ends",
-	faultFragmentation:      "half of the database of % becomes free space",
-	faultBlinding:           "something cannot be read any more",
+	faultDeletion:            "a person deletes machine %",
+	faultHostDeath:           "host % dies",
+	faultKubeletStop:         "the kubelet on % stops for good",
+	faultMemberCrash:         "etcd on % crashes",
+	faultOperatorCrash:       "the operator crashes and starts again",
+	faultHookStrip:           "a person strips the hook from machine %",
+	faultHookTheft:           "somebody overwrites the owner of the hook of machine %",
+	faultUpkeep:              "an upgrade cordons %",
+	faultRevisionWish:        "a person changes etcd's configuration",
+	faultOperatorCut:         "the operator alone cannot reach %",
+	faultPeerCut:             "% is cut off from its peers",
+	faultExtraMachine:        "a person adds machine %",
+	faultFailedProvisioning:  "machine % fails before it has a host",
+	faultLostAddresses:       "machine % loses its addresses",
+	faultReusedAddress:       "a replacement machine % appears with the address of a lost host",
+	faultForcedDeletion:      "a person force-deletes machine %",
+	faultLostNode:            "somebody deletes the node of the lost host %",
+	faultDrainExclusion:      "a person excludes machine % from draining",
+	faultGuardEnd:            "the guard on % ends",
+	faultGuardChange:         "all guards differ from what is wanted now",
+	faultForeignHook:         "somebody adds another hook to machine %",
+	faultMigration:           "machine % begins to migrate to the other API",
+	faultInstallerLoss:       "the installer pod on % fails before it has done anything",
+	faultManifestLoss:        "the manifest of etcd on % is lost",
+	faultDataLoss:            "the data of etcd on % are lost",
+	faultHold:                "an administrator's hold begins or ends",
+	faultFragmentation:       "half of the database of % becomes free space",
+	faultBlinding:            "something cannot be read any more",
+	faultLinkCut:             "a link is cut",
+	faultOneWayCut:           "a link is cut in the direction from %",
+	faultLateRemoval:         "operator: ask for the removal of %, and get no answer",
+	faultLatePromotion:       "operator: ask for the promotion of %, and get no answer",
+	faultLateDefragmentation: "operator: ask % to defragment, get no answer, and give back the lock",
+	faultNewAddress:          "node % gets a new address",
+	faultAdvisedHostLoss:     "an administrator deletes the machine or node %, as a last resort says",
+	faultAdvisedRemoval:      "an administrator removes member %, as a last resort says",
+
+	chanceLinkHeals:            "a link of % heals",
+	chanceRemovalLands:         "the removal of % lands",
+	chancePromotionLands:       "the promotion of % lands",
+	chanceDefragmentationLands: "the defragmentation of % lands",
 }
 
-// isFault reports whether a move is a fault; all others count as progress when the way to the goal is looked for.
+// isFault reports whether a move is a fault or a chance; all others count as progress when the way to the goal is looked for.
 func (k moveKind) isFault() bool { return k >= faultDeletion }
 
 // move is one move: what kind, about which slot; -1 when about none.

@@ -9,21 +9,33 @@ import (
 
 // operatorMoves appends every write that the operator could do next. Each is judged on the state right before it, and
 // each is a move of its own, so a crash, or any move of others, can fall between any two.
-func (w *world) operatorMoves(s *state, t *truth, d *decisions, guardsFirst bool, out []step) []step {
-	out = w.changeMembers(s, t, &d.membership, out)
+func (w *world) operatorMoves(s *state, t *truth, d *decisions, c *cores, out []step) []step {
+	// Without links it does not matter who leads, and the transfer before a removal is no move of its own.
+	transfers := w.hasLinks() && !c.removesAtOnce && d.membership.MoveLeaderTo != 0
+	if transfers {
+		out = w.moveLeader(s, t, out, opHandOver, d.membership.MoveLeaderTo)
+	}
+	if !transfers || d.anyCanLead {
+		out = w.changeMembers(s, t, &d.membership, c.removesAtOnce, out)
+	}
+	out = w.moveLeader(s, t, out, opLeaveCutLink, d.leaderTo)
 	for i := range d.hook.Machines {
 		out = w.changeHook(s, &d.hook.Machines[i], out)
 	}
-	out = w.changeGuards(s, &d.guard, guardsFirst, out)
+	out = w.changeGuards(s, &d.guard, c.guardsFirst, out)
 	if t.listReadable && s.blind != blindToMembers {
 		out = w.changeEndpoints(s, d.membership.Endpoints, out)
 	}
-	out = w.defragment(s, &d.defrag, out)
+	out = w.defragment(s, t, &d.defrag, out)
+	out = w.runRestarters(s, &d.rollout, out)
 	return w.changeRevisions(s, &d.rollout, out)
 }
 
-func (w *world) changeMembers(s *state, t *truth, d *membership.Decision, out []step) []step {
+func (w *world) changeMembers(s *state, t *truth, d *membership.Decision, movesLeader bool, out []step) []step {
 	switch d.Action {
+	case membership.UpdatePeerURL:
+		i := slotOfMember(d.Member)
+		return w.step(s, out, opUpdatePeerURL, i, func(n *state) { n.slots[i].relisted = true })
 	case membership.AddLearner:
 		i := slotOfNode(d.Node)
 		if !w.etcdAdds(s, t) {
@@ -35,21 +47,30 @@ func (w *world) changeMembers(s *state, t *truth, d *membership.Decision, out []
 		if !w.etcdPromotes(s, t, i) {
 			return out
 		}
+		out = w.delay(s, out, faultLatePromotion, i, openPromotion)
 		return w.step(s, out, opPromote, i, func(n *state) { n.slots[i].member = voter })
 	case membership.RemoveMember:
 		i := slotOfMember(d.Member)
 		if !w.etcdRemoves(s, t, i) {
 			return out
 		}
+		out = w.delay(s, out, faultLateRemoval, i, openRemoval)
 		return w.step(s, out, opRemove, i, func(n *state) {
-			n.slots[i].member = noMember
-			if n.slots[i].cut == withoutData {
-				// Nothing is missing for joining anew.
-				n.slots[i].cut = notCut
+			n.slots[i].loseMember()
+			if movesLeader && d.MoveLeaderTo != 0 {
+				n.leader = uint8(slotOfMember(d.MoveLeaderTo))
 			}
 		})
 	}
 	return out
+}
+
+func (c *slot) loseMember() {
+	c.member = noMember
+	if c.cut == withoutData {
+		// Nothing is missing for joining anew.
+		c.cut = notCut
+	}
 }
 
 // etcdAdds: what etcd itself asks of adding a learner with its strict check on: a live quorum, and no voter that has been
@@ -211,11 +232,26 @@ func (s *state) newRevision(bad bool) {
 	}
 }
 
-// step appends a move, unless it changes nothing.
+// step appends a move, unless it changes nothing. If an election follows, it appends one for each winner.
 func (w *world) step(s *state, out []step, kind moveKind, i int, change func(*state)) []step {
 	out = append(out, step{move: move{kind, int8(i)}, to: *s})
+	change(&out[len(out)-1].to)
+	winners := w.elections(&out[len(out)-1].to)
+	if winners == 0 {
+		return w.settleLast(s, out)
+	}
+	before, out := out[len(out)-1], out[:len(out)-1]
+	for winner := range noLeader + 1 {
+		if winners&bit(winner) != 0 {
+			before.to.leader = uint8(winner)
+			out = w.settleLast(s, append(out, before))
+		}
+	}
+	return out
+}
+
+func (w *world) settleLast(s *state, out []step) []step {
 	to := &out[len(out)-1].to
-	change(to)
 	w.settle(to)
 	if w.prompt {
 		w.hasten(to)

@@ -21,6 +21,8 @@ var (
 	zones        [maxSlots]string
 	addresses    [maxSlots][]netip.Addr
 	peerURLs     [maxSlots][]string
+	newAddresses [maxSlots][]netip.Addr
+	newPeerURLs  [maxSlots][]string
 	garbageURLs  = []string{"https://"}
 	otherAddress = []netip.Addr{netip.AddrFrom4([4]byte{192, 0, 2, 200})}
 	otherHooks   = []facts.OtherHook{{Point: "preDrain", Name: "Backup", Owner: "backup-controller"}}
@@ -37,6 +39,8 @@ func init() {
 		address := netip.AddrFrom4([4]byte{192, 0, 2, byte(10 + i)})
 		addresses[i] = []netip.Addr{address}
 		peerURLs[i] = []string{"https://" + address.String() + ":2380"}
+		address = netip.AddrFrom4([4]byte{192, 0, 2, byte(110 + i)})
+		newAddresses[i], newPeerURLs[i] = []netip.Addr{address}, []string{"https://" + address.String() + ":2380"}
 	}
 }
 
@@ -61,6 +65,8 @@ type scene struct {
 	endpoints  [maxSlots]netip.Addr
 	apiServers [maxSlots]facts.APIServerNode
 	servers    [maxSlots][maxSlots]netip.Addr
+	links      []facts.Link
+	calls      []facts.OpenCall
 	snap       facts.Snapshot
 }
 
@@ -81,7 +87,7 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 		c := &s.slots[i]
 		if c.member != noMember && t.listReadable {
 			members = append(members, sc.member(w, s, t, i))
-			if (sc.snap.Leader == 0 || i == int(s.leader)) && t.connected&bit(i) != 0 {
+			if i == t.leader {
 				sc.snap.Leader = memberID(i)
 			}
 		}
@@ -113,6 +119,11 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 	if w.apiServers {
 		sc.drawAPIServers(w, s)
 	}
+	if w.hasLinks() {
+		sc.drawLinks(w, s)
+	}
+	sc.drawCalls(w, s)
+	sc.drawAddresses(w, s, t)
 	sc.drawHold(w, s)
 	sc.blind(s)
 	if sc.snap.Desired.Replicas == 1 {
@@ -151,7 +162,7 @@ func (sc *scene) member(w *world, s *state, t *truth, i int) facts.Member {
 		}
 	case t.answered:
 		m.Health, m.UnhealthyFor = facts.Unhealthy, durations[c.down]
-		if c.serving() && c.cut == cutFromPeers {
+		if c.serving() && c.cut != cutFromOperator && t.connected&bit(i) == 0 {
 			// It answers that it cannot serve a linearizable read without its peers.
 			m.CannotServe = facts.True
 		}
@@ -284,8 +295,12 @@ func (sc *scene) blind(s *state) {
 		}
 	case blindToAddress:
 		if len(snap.Members) > 0 {
-			sc.moveAddress(slotOfMember(snap.Members[0].ID))
+			sc.moveAddress(slotOfMember(snap.Members[0].ID), otherAddress)
 		}
+	case blindToLinks:
+		snap.Links = nil
+	case blindToCalls:
+		snap.OpenCalls, snap.OpenCallsUnknown = nil, true
 	case blindToData:
 		snap.VotersAgree = facts.Unknown
 	case blindToAlarms:
@@ -296,15 +311,15 @@ func (sc *scene) blind(s *state) {
 }
 
 // moveAddress gives the host of a member another address than the one it joined with.
-func (sc *scene) moveAddress(i int) {
+func (sc *scene) moveAddress(i int, to []netip.Addr) {
 	for j := range sc.snap.Nodes {
 		if n := &sc.snap.Nodes[j]; n.Name == nodeNames[i] && n.Present.Holds() {
-			n.Addresses, n.PeerAddress = otherAddress, otherAddress[0]
+			n.Addresses, n.PeerAddress = to, to[0]
 		}
 	}
 	for j := range sc.snap.Machines {
 		if m := &sc.snap.Machines[j]; m.Name == machineNames[i] {
-			m.Addresses = otherAddress
+			m.Addresses = to
 		}
 	}
 }

@@ -7,7 +7,7 @@ const maxSlots = 10
 
 // A state holds what is true and, separately, what was reported about it: the API objects lag behind the hosts, and what
 // controllers have computed lags behind the API objects. Everything is small and comparable, so that a state packs into
-// two words and one per slot.
+// a few words.
 type state struct {
 	slots [maxSlots]slot
 	shared
@@ -37,6 +37,13 @@ type slot struct {
 	member         memberState
 	// database is packed with what is shared, since the word of a slot is full.
 	database databaseState
+	// So are these. unreached is the set of slots to whose peer port this host cannot connect. relisted: the peer URL has
+	// the new address.
+	unreached uint16
+	open      calls
+	moved     moveState
+	relisted  bool
+	restarter restarterState
 
 	// What was reported to the API server.
 	node, ready, podReady               bool
@@ -193,8 +200,10 @@ type shared struct {
 	blind blindness
 	// locked is 1 + the slot whose member the operator has taken for a defragmentation; 0 for none.
 	locked uint8
-	// leader is the slot that leads whenever it can.
+	// leader is the slot that leads whenever it can. While a link is cut, it is the one that does lead, or noLeader.
 	leader uint8
+	// freshLink has both ends of the link that was cut within the last probe period.
+	freshLink uint16
 	// grown: a single node has had three voters.
 	grown bool
 }
@@ -202,8 +211,14 @@ type shared struct {
 // faults counts, for each kind of fault, how many may still happen.
 type faults [faultKinds]uint8
 
-// key is a packed state: two words and one per slot.
-type key [maxSlots + 2]uint64
+// key is a packed state: one word per slot, and the rest after them.
+type key [maxSlots + 6]uint64
+
+// stride is how many words a state of so many slots takes.
+func stride(slots int) int {
+	const sharedBits, bitsPerSlot = 38 + int(faultKinds)*bitsPerFault, 10 + callBits
+	return slots + (sharedBits+slots*(bitsPerSlot+slots)+63)/64
+}
 
 // packer writes small numbers side by side into words.
 type packer struct {
@@ -293,11 +308,35 @@ func unpackSlot(word uint64) slot {
 	}
 }
 
+// tape is a row of bits across several words.
+type tape struct {
+	words []uint64
+	at    uint
+}
+
+func (t *tape) put(value uint64, bits uint) {
+	word, shift := t.at/64, t.at%64
+	t.words[word] |= value << shift
+	if shift+bits > 64 {
+		t.words[word+1] = value >> (64 - shift)
+	}
+	t.at += bits
+}
+
+func (t *tape) get(bits uint) uint64 {
+	word, shift := t.at/64, t.at%64
+	value := t.words[word] >> shift
+	if shift+bits > 64 {
+		value |= t.words[word+1] << (64 - shift)
+	}
+	t.at += bits
+	return value & (1<<bits - 1)
+}
+
 // pack writes the state into k and returns the words in use.
 func (s *state) pack(slots int, k *key) []uint64 {
-	for i := range slots {
-		k[i] = s.slots[i].pack()
-	}
+	*k = key{}
+	rest := tape{words: k[slots:stride(slots)]}
 	var p packer
 	p.put(uint64(s.endpoints), maxSlots)
 	p.flag(s.budget)
@@ -311,41 +350,44 @@ func (s *state) pack(slots int, k *key) []uint64 {
 	p.put(uint64(s.blind), 5)
 	p.put(uint64(s.locked), 4)
 	p.put(uint64(s.leader), 4)
+	rest.put(p.word, 38)
+	rest.put(uint64(s.freshLink), uint(slots))
 	for i := range slots {
-		p.put(uint64(s.slots[i].database), 2)
+		c := &s.slots[i]
+		k[i], p = c.pack(), packer{}
+		p.put(uint64(c.database), 2)
+		p.put(uint64(c.api), 2)
+		p.put(uint64(c.moved), 2)
+		p.flag(c.relisted)
+		p.put(uint64(c.restarter), 2)
+		p.put(uint64(c.open), callBits)
+		p.put(uint64(c.unreached), uint(slots))
+		rest.put(p.word, p.shift)
 	}
-	for i := range slots {
-		p.put(uint64(s.slots[i].api), 2)
-	}
-	k[slots] = p.word
-	p = packer{}
 	for _, n := range s.left {
-		p.put(uint64(n), bitsPerFault)
+		rest.put(uint64(n), bitsPerFault)
 	}
-	k[slots+1] = p.word
-	return k[:slots+2]
+	return k[:stride(slots)]
 }
 
-func (s *state) unpack(words []uint64) {
+func (s *state) unpack(slots int, words []uint64) {
 	*s = state{}
-	slots := len(words) - 2
-	for i := range slots {
-		s.slots[i] = unpackSlot(words[i])
-	}
-	u := unpacker{words[slots]}
+	rest := tape{words: words[slots:]}
+	u := unpacker{rest.get(38)}
 	s.shared = shared{
 		endpoints: uint16(u.get(maxSlots)), budget: u.flag(), minAvailable: uint8(u.get(5)), observed: u.flag(), allowed: uint8(u.get(4)), enough: u.flag(),
 		wanted: u.flag(), latestBad: u.flag(), grown: u.flag(), blind: blindness(u.get(5)), locked: uint8(u.get(4)), leader: uint8(u.get(4)),
+		freshLink: uint16(rest.get(uint(slots))),
 	}
 	for i := range slots {
-		s.slots[i].database = databaseState(u.get(2))
+		c := &s.slots[i]
+		*c = unpackSlot(words[i])
+		c.database, c.api = databaseState(rest.get(2)), authority(rest.get(2))
+		c.moved, c.relisted, c.restarter = moveState(rest.get(2)), rest.get(1) != 0, restarterState(rest.get(2))
+		c.open, c.unreached = calls(rest.get(callBits)), uint16(rest.get(uint(slots)))
 	}
-	for i := range slots {
-		s.slots[i].api = authority(u.get(2))
-	}
-	u = unpacker{words[slots+1]}
 	for i := range s.left {
-		s.left[i] = uint8(u.get(bitsPerFault))
+		s.left[i] = uint8(rest.get(bitsPerFault))
 	}
 }
 

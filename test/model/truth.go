@@ -6,10 +6,11 @@ import "math/bits"
 // the model's own.
 type truth struct {
 	voters, quorum int
-	// voterMask has the slots whose member votes; connected those of them that run and reach their peers; seen those
-	// whose probe answers the operator.
-	voterMask, connected, seen uint16
-	hasQuorum                  bool
+	// voterMask has the slots whose member votes; alive those of them that run and are not cut off from all peers; connected
+	// those that also talk to the leader; seen those whose probe answers the operator.
+	voterMask, alive, connected, seen uint16
+	leader                            int
+	hasQuorum                         bool
 	// listReadable: the operator gets a linearizable member list.
 	listReadable bool
 	// answered: a quorum of voters answered the operator's probes, so a probe that failed proves something.
@@ -63,13 +64,24 @@ func (w *world) truth(s *state) truth {
 		}
 		t.voters++
 		t.voterMask |= bit(i)
-		if c.serving() && c.cut != cutFromPeers {
-			t.connected |= bit(i)
+		if c.serving() && c.cut != cutFromPeers && !c.lostToPeers() {
+			t.alive |= bit(i)
 		}
 	}
-	t.quorum = majority(t.voters)
+	t.quorum, t.connected, t.leader = majority(t.voters), t.alive, int(s.leader)
+	switch {
+	case !w.hasLinks() || !w.anyCut(s):
+		if t.alive&bit(t.leader) == 0 {
+			t.leader = bits.TrailingZeros16(t.alive)
+		}
+	case w.canLead(s, t.leader, t.alive, t.quorum):
+		t.connected &= w.talksTo(s, t.leader)
+	default:
+		t.connected = 0
+	}
 	t.hasQuorum = count(t.connected) >= t.quorum
 	if !t.hasQuorum {
+		t.leader = noLeader
 		return t
 	}
 	for i := range w.slots {
@@ -82,12 +94,18 @@ func (w *world) truth(s *state) truth {
 	return t
 }
 
+// follows reports whether the etcd in a slot runs and hears from a leader.
+func (w *world) follows(s *state, t *truth, i int) bool {
+	return s.slots[i].serving() && t.hasQuorum && w.talksTo(s, t.leader)&bit(i) != 0
+}
+
 // going is the set of voters that are about to go down although they may still run: a drain of their node has been let
 // through and their guard is not back, an install is about to restart their pod, or they were asked to defragment. Whoever
 // asks whether another one may go down counts them as gone.
 func (w *world) going(s *state) uint16 {
 	return w.votersThat(s, func(c *slot) bool {
 		install := c.target != noRevision && !c.landed && c.kubeletWorks() && (c.installer != noInstaller || !c.unreported)
+		install = install || c.aboutToRestart() && c.kubeletWorks()
 		return c.granted || c.upkeep == upkeepDrained || c.drain == drained || install || c.database == requested
 	})
 }
@@ -174,6 +192,11 @@ func (w *world) settle(s *state) {
 			// The node lifecycle controller marks the pods of a silent node not ready.
 			c.podReady, c.guardReady = false, false
 		}
+		c.settleCalls()
+		c.settleAddress()
+	}
+	if w.hasLinks() {
+		w.settleLinks(s)
 	}
 	t := w.truth(s)
 	s.grown = w.configured(s) == 1 && (s.grown || t.voters >= 3)
@@ -213,8 +236,11 @@ func (w *world) hasten(s *state) {
 			if c.landed && c.podReady {
 				c.installIsDone()
 			}
-			if c.serving() && t.hasQuorum && (c.member == unstartedLearner || c.member == laggingLearner) {
+			if (c.member == unstartedLearner || c.member == laggingLearner) && w.follows(s, &t, i) {
 				c.member = caughtUpLearner
+			}
+			if c.moved == startsAtNew && c.relisted && w.follows(s, &t, i) {
+				c.moved = publishedNew
 			}
 			if c.node && c.ready && !c.kubeletWorks() {
 				c.ready = false

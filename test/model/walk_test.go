@@ -3,6 +3,7 @@ package model
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -25,6 +26,8 @@ func walkWorlds() []*world {
 	return []*world{
 		of(5, 5, "five voters, everything at once", 10, faults{deletion: 5, hostDeath: 1, upkeep: 5, memberCrash: 2, revisionWish: 3, badRevision: 1, hookStrip: 2, guardChange: 1, operatorCrash: 2, installerLoss: 2, manifestLoss: 1}),
 		of(5, 5, "five voters, cut off, crashed and silent", 8, faults{deletion: 3, peerCut: 2, operatorCut: 3, kubeletStop: 1, memberCrash: 3, upkeep: 3}),
+		of(3, 3, "three voters, all that the gate is asked about", 6, everyFeature(2), oneWay),
+		of(5, 5, "five voters, all that the gate is asked about", 7, everyFeature(2), oneWay),
 		of(3, 3, "three voters, up to ten machines", 10, faults{deletion: 6, extraMachine: 4, upkeep: 5, revisionWish: 3, hookStrip: 2, hookTheft: 2, foreignHook: 2, failedProvisioning: 1}),
 		of(3, 3, "three voters, lost hosts", 8, faults{deletion: 3, hostDeath: 2, kubeletStop: 1, lostNode: 1, lostAddresses: 1, reusedAddress: 1, forcedDeletion: 1, upkeep: 3, operatorCrash: 2}, ordered),
 		of(3, 3, "three voters, unreadable facts", 6, faults{deletion: 3, upkeep: 3, revisionWish: 2, blinding: 6}, blindToAny),
@@ -139,7 +142,7 @@ func (e *examiner) findsHome(from *state, seed uint64) (home, decided bool) {
 		if e.isGoal(&s, &t, &d) {
 			return true, true
 		}
-		if len(steps) == 0 {
+		if steps = progressOf(steps); len(steps) == 0 {
 			break
 		}
 		s = steps[random.IntN(len(steps))].to
@@ -148,7 +151,7 @@ func (e *examiner) findsHome(from *state, seed uint64) (home, decided bool) {
 }
 
 func (e *examiner) searchHome(from *state) (home, decided bool) {
-	states := newStore(e.slots + 2)
+	states := newStore(stride(e.slots))
 	var k key
 	s := *from
 	s.left = faults{}
@@ -157,16 +160,21 @@ func (e *examiner) searchHome(from *state) (home, decided bool) {
 		if states.count > statesHome {
 			return false, false
 		}
-		s.unpack(states.at(id))
+		s.unpack(e.slots, states.at(id))
 		t, d, steps := e.successors(&s)
 		if e.isGoal(&s, &t, &d) {
 			return true, true
 		}
+		steps = progressOf(steps)
 		for i := range steps {
 			states.add(steps[i].to.pack(e.slots, &k))
 		}
 	}
 	return false, true
+}
+
+func progressOf(steps []step) []step {
+	return slices.DeleteFunc(steps, func(m step) bool { return m.kind.isFault() })
 }
 
 func quorate(e *examiner, s *state) bool {

@@ -23,6 +23,10 @@ func (e *examiner) wordsOf(m *step) string {
 		words += ": " + blindNames[m.to.blind]
 	case faultReusedAddress:
 		words += fmt.Sprintf(" (%s)", letter(m.to.addressOf(int(m.slot))))
+	case faultLinkCut, faultOneWayCut:
+		words += ": " + maskWords(m.to.freshLink)
+	case opMoveLeader, opHandOver, opLeaveCutLink:
+		words += " to " + letter(int(m.to.leader))
 	case timePasses:
 		words += fmt.Sprintf(": unhealthy or unclaimed for %s", durations[m.to.slots[m.slot].down])
 	}
@@ -35,6 +39,9 @@ func (e *examiner) describe(s *state) string {
 	t := e.truth(s)
 	fmt.Fprintf(&b, "state: %d voters, %d of them connected (quorum %d)", t.voters, count(t.connected), t.quorum)
 	fmt.Fprintf(&b, "; endpoints %s; budget %s", maskWords(s.endpoints), budgetWords(s))
+	if e.hasLinks() && t.hasQuorum {
+		fmt.Fprintf(&b, "; %s leads", letter(t.leader))
+	}
 	if s.wanted {
 		b.WriteString("; a revision is wanted")
 	}
@@ -70,6 +77,9 @@ func (e *examiner) describe(s *state) string {
 		}
 	}
 	fmt.Fprintf(&b, "  rollout: create allowed=%t (%s); %s %s: %s\n", d.rollout.Create.Allowed, d.rollout.Create.Message(), d.rollout.Step, d.rollout.Next, d.rollout.Message())
+	if restart := d.rollout.Restart; restart.Node != "" {
+		fmt.Fprintf(&b, "  new address: %s: %s\n", restart.Answer, restart.Message())
+	}
 	if d.defrag.Reason != "" {
 		fmt.Fprintf(&b, "  defragmentation: %s: %s\n", d.defrag.Step, d.defrag.Message())
 	}
@@ -156,6 +166,19 @@ func slotWords(s *state, i int) string {
 		{c.database == defragmenting, "defragments"},
 		{int(s.locked) == i+1, "has the lock"},
 		{c.exposed, "its guard ended by itself"},
+		{c.unreached != 0, "does not reach " + maskWords(c.unreached)},
+		{s.freshLink&bit(i) != 0, "its link was cut within the last probe period"},
+		{c.open&openRemoval != 0, "its removal may land"},
+		{c.open&openPromotion != 0, "its promotion may land"},
+		{c.open&openDefragmentation != 0, "its defragmentation may land"},
+		{c.open&landedDefragmentation != 0, "its defragmentation is still recorded"},
+		{c.moved == servesAtOld, "serves at its old address"},
+		{c.moved == startsAtNew, "starts at its new address"},
+		{c.moved == publishedNew, "has published its new address"},
+		{c.relisted, "peer URL updated"},
+		{c.restarter == restarterRuns, "a pod restarts it"},
+		{c.restarter == restarterEnds, "a deleted pod may restart it"},
+		{c.restarter == restarterWaits, "a pod has restarted it"},
 	} {
 		if f.holds {
 			parts = append(parts, f.words)

@@ -4,9 +4,11 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/defrag"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 )
 
@@ -28,6 +30,12 @@ type world struct {
 	// unsafe: useUnsupportedUnsafeNonHANonProductionUnstableEtcd is set.
 	unsafe  bool
 	granted faults
+	// most limits the faults of all kinds together, so that any few of many kinds can meet; 0 for no limit.
+	most int
+	// oneWay: a link may also be cut in one direction. oneWayWorks: etcd then gets through over the connections of the
+	// other direction.
+	oneWay, oneWayWorks bool
+	fate                linkFate
 	// sizes are what each resize writes into the install-config.
 	sizes []int
 	// holdsNode: a hold is on the first Node, not on the etcd resource. upgrades: a new revision is an upgrade.
@@ -48,6 +56,10 @@ type cores struct {
 	defrag     func(facts.Snapshot) defrag.Decision
 	// guardsFirst: the guard's controller touches guards before it raises the budget.
 	guardsFirst bool
+	// removesAtOnce: a removal follows the transfer of leadership without a new decision.
+	removesAtOnce bool
+	// sees changes the facts for all cores.
+	sees func(*facts.Snapshot)
 }
 
 func realCores() cores { return cores{} }
@@ -59,13 +71,26 @@ type decisions struct {
 	guard      guard.Decision
 	rollout    rollout.Decision
 	defrag     defrag.Decision
+	// leaderTo is the voter to which the leader's core moves leadership, and aboutLeader says why.
+	leaderTo    facts.MemberID
+	aboutLeader reason.Finding
+	// anyCanLead: the controller removes the leader even if the transfer fails.
+	anyCanLead bool
 }
 
 // decide returns what the operator's own decide.About says, with seeded faults put over it.
 func (c *cores) decide(snap *facts.Snapshot) decisions {
+	if c.sees != nil {
+		c.sees(snap)
+	}
 	all := decide.About(*snap)
 	d := decisions{membership: all.Membership, hook: all.Hooks, guard: all.Guard, rollout: all.Rollout, defrag: all.Defrag}
+	d.leaderTo, d.aboutLeader = all.Leader.To, all.Leader.Finding
 	replace(&d.membership, c.membership, snap)
+	if snap.LinksAsked && d.membership.MoveLeaderTo != 0 {
+		view := facts.NewView(snap)
+		d.anyCanLead = gate.AnyCanLead(view, view.Member(d.membership.Member))
+	}
 	replace(&d.rollout, c.rollout, snap)
 	replace(&d.defrag, c.defrag, snap)
 	snap.PlannedInstall, snap.PlannedDefragmentation = d.rollout.Hold, d.defrag.Hold

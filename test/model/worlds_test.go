@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -30,9 +31,9 @@ func blind(to ...blindness) func(*world) {
 	return func(w *world) { w.blinds = to }
 }
 
-// blindToAny are all facts that a highly available cluster can miss.
+// blindToAny are all facts that a highly available cluster can miss, except links and open calls, which few worlds have.
 func blindToAny(w *world) {
-	for b := blindToMachineAPI; b < blindKinds; b++ {
+	for b := blindToMachineAPI; b < blindToLinks; b++ {
 		if b != blindToExternalEtcd {
 			w.blinds = append(w.blinds, b)
 		}
@@ -112,7 +113,7 @@ func twoAreLeft(w *world) {
 
 // defaultWorlds are explored by TestModel.
 func defaultWorlds() []*world {
-	return append(append(sizeWorlds(), migrationWorlds()...), []*world{
+	return slices.Concat(gateWorlds(), sizeWorlds(), migrationWorlds(), []*world{
 		// Drains by others, revisions, and what can befall a voter beside them.
 		of(3, 3, "drains, revisions, a broken one", 4, faults{upkeep: 2, revisionWish: 2, badRevision: 1}),
 		of(3, 3, "drains, a revision, changed guards", 4, faults{upkeep: 2, revisionWish: 1, guardChange: 1}),
@@ -192,12 +193,19 @@ func defaultWorlds() []*world {
 		of(3, 3, "the unsafe override", 3, faults{upkeep: 1, revisionWish: 1}, unsafe),
 		of(1, 3, "one voter grows to three under the unsafe override", 3, faults{revisionWish: 1}, unsafe),
 		of(3, 3, "without a Machine API", 4, faults{hostDeath: 1, upkeep: 1, revisionWish: 1, lostNode: 1}, byHand, prompt),
-	}...)
+	})
 }
 
 // fullWorlds are explored by TestModelFull besides those of TestModel.
 func fullWorlds() []*world {
 	return []*world{
+		everything("everything, any three", 3),
+		of(3, 3, "a link that stays cut, a revision and a hold", 4, faults{linkCut: 1, revisionWish: 1, holding: 1}, prompt, until(hostIsReplaced)),
+		of(3, 3, "a cut link and a deletion, with all delays", 4, faults{linkCut: 1, deletion: 1}),
+		of(3, 3, "a cut link, a drain and a crash", 3, faults{linkCut: 1, upkeep: 1, memberCrash: 1}),
+		of(3, 3, "late calls, a dead host and a drain", 4, faults{lateCall: 2, hostDeath: 1, upkeep: 1}, prompt),
+		of(5, 5, "five voters, cut links and a revision", 5, faults{linkCut: 2, revisionWish: 1}, prompt),
+		of(5, 5, "five voters, a cut link and a deletion", 6, faults{linkCut: 1, deletion: 1}, prompt),
 		of(5, 5, "five voters, two dead hosts", 6, faults{hostDeath: 2}, prompt),
 		of(3, 3, "a deletion and a drain with API servers", 4, faults{deletion: 1, upkeep: 1}, withAPIServers),
 		of(3, 3, "an extra machine and a dead host", 5, faults{extraMachine: 1, hostDeath: 1}),
@@ -222,6 +230,9 @@ func (w *world) grants() string {
 		if n > 0 {
 			words = append(words, fmt.Sprintf("%d %s", n, faultNames[f]))
 		}
+	}
+	if w.most > 0 {
+		words = append(words, fmt.Sprintf("at most %d in all", w.most))
 	}
 	if w.prompt {
 		words = append(words, "prompt")
