@@ -31,6 +31,7 @@ func TestCutLinksAndLateCallsBesideOtherWork(t *testing.T) {
 		dMissesB      = all(world.Deleting(b), world.Learner(d), world.Cut(b, d))
 		dMayVote      = all(world.Learner(d), world.OpenCall(facts.CallPromote, d))
 		callsUnknown  = world.Facts(func(s *facts.Snapshot) { s.OpenCallsUnknown = true })
+		newRevision   = world.Facts(func(s *facts.Snapshot) { s.LatestRevision++ })
 		movesKnown    = world.Facts(func(s *facts.Snapshot) { s.LeaderMoveList = facts.True })
 	)
 	installing := func(h world.Host) world.Edit {
@@ -61,13 +62,13 @@ func TestCutLinksAndLateCallsBesideOtherWork(t *testing.T) {
 		says  reason.Reason
 	}{
 		"a voter that misses only the leader restarts": {
-			all(bMissesLeader, world.Runs(1, b)), install(b), reason.OthersKeepQuorum},
+			all(bMissesLeader, newRevision), install(b), reason.OthersKeepQuorum},
 		"it does not restart beside a drained leader": {
-			all(bMissesLeader, world.Runs(1, b), aIsDrained), install(b), reason.InstallWaitsForVoter},
+			all(bMissesLeader, newRevision, aIsDrained), install(b), reason.InstallWaitsForVoter},
 		"one that misses all voters does": {
-			all(bMissesLeader, world.Cut(b, c), world.Runs(1, b), aIsDrained), install(b), reason.VoterIsDownAnyway},
+			all(bMissesLeader, world.Cut(b, c), newRevision, aIsDrained), install(b), reason.VoterIsDownAnyway},
 		"so does one that is down with working links": {
-			all(bIsDown, world.Linked(), world.Runs(1, b), aIsDrained), install(b), reason.VoterIsDownAnyway},
+			all(bIsDown, world.Linked(), newRevision, aIsDrained), install(b), reason.VoterIsDownAnyway},
 
 		"a voter that misses only the leader is removed": {
 			all(bMissesLeader, world.Deleting(b)), members, reason.RemovingDeadMember},
@@ -83,10 +84,10 @@ func TestCutLinksAndLateCallsBesideOtherWork(t *testing.T) {
 		"one that reaches all is": {
 			all(world.Deleting(b), world.Learner(d), world.Linked(), aIsDrained), learner, reason.PromotingLearner},
 
-		"a learner restarts": {all(world.Learner(d), world.Runs(1, d)), install(d), reason.NodeHostsNoVoter},
-		"it does not restart while its promotion may land": {all(dMayVote, world.Runs(1, d)), install(d), reason.WaitingForOpenCall},
+		"a learner restarts": {all(world.Learner(d), newRevision), install(d), reason.NodeHostsNoVoter},
+		"it does not restart while its promotion may land": {all(dMayVote, newRevision), install(d), reason.WaitingForOpenCall},
 		"it does not restart while that is unknown": {
-			all(world.Learner(d), world.Runs(1, d), callsUnknown), install(d), reason.OpenCallsUnknown},
+			all(world.Learner(d), newRevision, callsUnknown), install(d), reason.OpenCallsUnknown},
 		"a cordoned learner loses its guard":              {all(world.Learner(d), world.Cordoned(d)), guardOfD, reason.LearnerNodeCordoned},
 		"it keeps its guard while its promotion may land": {all(dMayVote, world.Cordoned(d)), guardOfD, reason.WaitingForOpenCall},
 
