@@ -30,6 +30,12 @@ var neverCited = map[string]string{
 	"MachineMigrating":    byMigration,
 	"WaitingForMigration": byMigration,
 
+	"R21.1": byGate, "R21.2": byGate, "R21.3": byGate, "R10.6": byGate,
+	"PeerLinkUnknown": byGate, "WaitingForPeerLink": byGate, "LearnerWaitsForPeerLink": byGate, "GuardOfSpareVoter": byGate,
+	"LeaderLeavesBrokenLink": byGate, "WaitingForOpenCall": byGate, "OpenCallsUnknown": byGate, "RestartingAtNewAddress": byGate,
+
+	"R21.4": byReport, "PeerLinkBroken": byReport, "WaitingForLeaderMove": byController,
+
 	"ManifestMovedAway": "it rests on the operator's memory of earlier passes; the tests of the rollout core give it",
 
 	"R10.2":                 byController,
@@ -47,6 +53,10 @@ var neverCited = map[string]string{
 }
 
 const byMigration = "no Machine of a world migrates; the model and the tables of pkg/decide test it"
+
+const byGate = "a world has no links, open calls or new addresses; model.TestModel cites it"
+
+const byReport = "it is reported beside the decisions; the tests of the conditions and of explain give it"
 
 const byController = "it reports what became of carrying a decision out; the tests of the controllers give it"
 

@@ -71,10 +71,16 @@ func faultUnderHold(free, held *decide.Decisions, on facts.NodeName) string {
 		healthy := slices.ContainsFunc(v.SortedMembers, func(m *facts.HostedMember) bool {
 			return m.NodeName == now.Node && m.Health == facts.Healthy
 		})
-		repairs := before.Reason == reason.VoterIsDownAnyway && on == ""
+		downForMinutes := slices.ContainsFunc(v.SortedMembers, func(m *facts.HostedMember) bool {
+			return m.NodeName == now.Node && m.UnhealthyFor >= 3*time.Minute
+		})
+		repairs := before.Reason == reason.VoterIsDownAnyway && on == "" && downForMinutes
 		switch {
 		case now.Answer == rollout.MayBeNext && covers(now.Node) && healthy && !v.BootstrapComplete.Fails():
 			return fmt.Sprintf("the healthy voter on %s may restart", now.Node)
+		case now.Reason == reason.VoterIsDownAnyway && now.Answer == rollout.MayBeNext && covers(now.Node) && !downForMinutes &&
+			!v.BootstrapComplete.Fails():
+			return fmt.Sprintf("a fault of seconds lifts the hold on %s", now.Node)
 		case now == before:
 		case !covers(now.Node) || now.Reason != reason.InstallHeld || now.Answer != rollout.MustWait:
 			return fmt.Sprintf("%+v became %+v", before, now)

@@ -502,8 +502,10 @@ func (c *checker) membershipInvariants(w *world, t *tally, d *membership.Decisio
 	subject := c.subjectOf(w, d.Action, &d.Target)
 	switch d.Action {
 	case membership.Wait:
-		if d.PeerURL != "" || d.MoveLeaderTo != 0 {
+		if d.PeerURL != "" || d.MoveLeaderTo != 0 && d.Reason != reason.WaitingForEndpoints {
 			c.fail("I2", "a wait carries out part of a change")
+		} else if d.MoveLeaderTo != 0 {
+			c.checkEarlyTransfer(w, t, d)
 		}
 		return
 	case membership.RemoveMember, membership.PromoteLearner, membership.AddLearner:
@@ -574,6 +576,17 @@ func (c *checker) removalInvariants(w *world, t *tally, h *host, subject int) {
 	if h.health == healthUnknown || h.health == healthy && !t.healthy[subject] {
 		c.fail("I4", "a voter is removed of which it is not known whether it lives")
 	}
+}
+
+// checkEarlyTransfer: leadership moves ahead of a removal only if etcd-endpoints already drops that leader, and as it would
+// for the removal itself (rule R6.7).
+func (c *checker) checkEarlyTransfer(w *world, t *tally, d *membership.Decision) {
+	if d.Endpoints.Without != d.Member {
+		c.fail("R6.7", "leadership moves from a voter that is not removed next")
+	}
+	removal := *d
+	removal.Action = membership.RemoveMember
+	c.checkLeader(w, t, &removal, c.subjectOf(w, removal.Action, &removal.Target))
 }
 
 // checkLeader: rule R6.7.
