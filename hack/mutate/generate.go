@@ -21,6 +21,7 @@ type target struct {
 
 // targets are the cores, and of the facts what follows from them.
 var targets = []target{
+	{path: "pkg/decide/gate"},
 	{path: "pkg/decide/hook"},
 	{path: "pkg/decide/membership"},
 	{path: "pkg/decide/guard"},
@@ -28,7 +29,7 @@ var targets = []target{
 	{path: "pkg/decide/backup"},
 	{path: "pkg/decide/defrag"},
 	{path: "pkg/decide/restore"},
-	{path: "pkg/decide/facts", files: []string{"drain.go", "noderef.go", "owner.go", "view.go"}},
+	{path: "pkg/decide/facts", files: []string{"call.go", "drain.go", "hosting.go", "link.go", "noderef.go", "owner.go", "view.go"}},
 }
 
 // site is a piece of source that becomes something else in the woven variant.
@@ -425,7 +426,7 @@ func (g *generator) call(path []ast.Node, e *ast.CallExpr) {
 		}
 	case g.isCmpOr(e):
 		for _, x := range e.Args {
-			g.term(append(slices.Clone(path), x), x, "0", "`"+g.source(x)+"` is left out of the order")
+			g.term(append(slices.Clone(path), x), x, "*new("+g.typeOf(x)+")", "`"+g.source(x)+"` is left out of the order")
 		}
 	default:
 		g.fact(path, e)
@@ -516,13 +517,17 @@ func (g *generator) chooser(e ast.Expr) string {
 	if name, ok := e.(*ast.Ident); ok && !isUntyped(g.pkg.Info.Uses[name].Type()) {
 		return "chooseMutant"
 	}
-	t := types.TypeString(g.pkg.Info.TypeOf(e), func(p *types.Package) string {
+	return "chooseMutant[" + g.typeOf(e) + "]"
+}
+
+// typeOf returns the type of an expression as this package writes it.
+func (g *generator) typeOf(e ast.Expr) string {
+	return types.TypeString(g.pkg.Info.TypeOf(e), func(p *types.Package) string {
 		if p == g.pkg.Types {
 			return ""
 		}
 		return p.Name()
 	})
-	return "chooseMutant[" + t + "]"
 }
 
 func isUntyped(t types.Type) bool {
