@@ -2,7 +2,9 @@ package observe
 
 import (
 	"testing"
+	"time"
 
+	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -29,8 +31,48 @@ func TestAMemberThatServesAtAnotherAddressThanItsPeersKnow(t *testing.T) {
 			Etcd: Etcd{MemberList: facts.True, Members: members[:test.members],
 				Probes: []Probe{{Member: 1, Served: facts.True, Corrupt: facts.False}}},
 		}).Members[0]
-		if m.MovedTo.IsValid() != test.moved || m.IsHealthy() == test.unreachable {
+		if m.MovedTo.IsValid() != test.moved || m.IsHealthy() == test.unreachable || m.OldAddress != (test.serves != test.node) {
 			t.Errorf("%s: got %+v", name, m)
+		}
+	}
+}
+
+// R5.5
+func TestWhatBecameOfARestartAtANewAddress(t *testing.T) {
+	const before, now = "192.0.2.1", "192.0.2.9"
+	for name, test := range map[string]struct {
+		phase               corev1.PodPhase
+		ago                 time.Duration
+		ranAt, serves, peer string
+		tried, inFlight     bool
+	}{
+		"it runs":                      {corev1.PodRunning, 0, now, before, before, false, true},
+		"the former etcd still serves": {corev1.PodSucceeded, 0, now, before, before, true, true},
+		"its peers do not know yet":    {corev1.PodSucceeded, 0, now, now, before, true, true},
+		"it is back":                   {corev1.PodSucceeded, 0, now, now, now, true, false},
+		"it has not helped":            {corev1.PodSucceeded, restartLimit, now, before, before, true, false},
+		"it was for an earlier move":   {corev1.PodSucceeded, time.Hour, before, before, before, false, false},
+		"it has just failed":           {corev1.PodFailed, 0, now, before, before, true, false},
+		"it is due again":              {corev1.PodFailed, restartBackoff, now, before, before, false, false},
+	} {
+		pod := corev1.Pod{
+			ObjectMeta: meta(RestartPodName("n"), "app=installer"), Spec: corev1.PodSpec{NodeName: "n"},
+			Status: corev1.PodStatus{Phase: test.phase, HostIP: test.ranAt},
+		}
+		etcd := &operatorv1.Etcd{}
+		etcd.Status.NodeStatuses = []operatorv1.NodeStatus{{NodeName: "n"}}
+		s, _ := Snapshot(Pass{
+			At: pod.CreationTimestamp.Add(test.ago),
+			Objects: Objects{
+				Nodes: Listed([]corev1.Node{node("n", now, "node-role.kubernetes.io/master=")}), Pods: Listed([]corev1.Pod{pod}), Etcd: Found(etcd),
+			},
+			Etcd: Etcd{MemberList: facts.True, Members: []etcdclient.Member{
+				{ID: 1, Name: "n", PeerURLs: []string{"https://" + test.peer + ":2380"}, ClientURLs: []string{"https://" + test.serves + ":2379"}},
+				{ID: 2},
+			}},
+		}, ElapsedMemory())
+		if got := s.NodeStatuses[0]; got.RestartTried != test.tried || got.InFlight() != test.inFlight {
+			t.Errorf("%s: got %+v", name, got)
 		}
 	}
 }

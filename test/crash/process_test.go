@@ -58,7 +58,7 @@ func (w *world) start(t *testing.T, at moment) *process {
 	recorder := events.NewInMemoryRecorder("test", clock.RealClock{})
 	shared := &pass.Operator{
 		Source: &p.source, Client: operator, Etcd: etcd, Recorder: recorder, MachineEvents: &passtest.Events{}, Clock: clock.RealClock{},
-		Cached: passtest.Cache(),
+		Cached: passtest.Cache(), CallRecord: kube.ConfigMaps("openshift-etcd"),
 	}
 	for _, c := range []factory.Controller{
 		pass.New(shared, changes.New(shared, etcd, func(context.Context) error { return nil })),

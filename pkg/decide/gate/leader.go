@@ -9,7 +9,8 @@ import (
 )
 
 // MayVote objects to the promotion of a learner that would not carry its share of the larger quorum (rule R5.2). It
-// must reach the leader and every healthy voter that stays, and be one of a quorum whose voters all reach each other.
+// must reach the leader and every healthy voter that stays, and be one of a quorum whose voters all reach each other
+// (invariant I17).
 func MayVote(v *facts.View, learner *facts.HostedMember) reason.Finding {
 	q := question{View: v, subject: learner}
 	voters, _ := q.others(healthy)

@@ -42,7 +42,7 @@ func (q *question) isUndisturbed(m *facts.HostedMember) bool {
 }
 
 // without objects unless some voters, who are enough by their number, can also elect a leader and commit while the
-// subject is away. That must be so whether or not an open call lands (rule R10.6).
+// subject is away. That must be so whether or not an open call lands (rule R10.6, invariant I17).
 func (q *question) without(staying members) reason.Finding {
 	if q.OpenCallsUnknown {
 		return q.about(reason.OpenCallsUnknown)
@@ -107,7 +107,7 @@ func otherCall(v *facts.View, m *facts.HostedMember, kind facts.CallKind) reason
 
 // linked objects unless need of the staying voters all reach each other. One voter that reaches a quorum is not enough:
 // its log may be too short to win an election. If the subject may be the leader, one of the healthy voters must also
-// reach all others, since a voter that does not reach the next leader is down.
+// reach all others, since a voter that does not reach the next leader is down (invariant I17).
 func (q *question) linked(staying members, need int) reason.Finding {
 	if !q.LinksAsked && len(q.Links) == 0 {
 		return reason.Finding{}

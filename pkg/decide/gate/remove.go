@@ -7,7 +7,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// removal keeps invariants I1 and I5. A hold delays no removal (rule R20.3).
+// removal judges a member that leaves for good. A hold delays no removal (rule R20.3).
 func (q *question) removal() (no reason.Finding) {
 	switch m := q.subject; {
 	case m.Name == facts.BootstrapMember:
@@ -25,9 +25,9 @@ func (q *question) removal() (no reason.Finding) {
 	return no
 }
 
-// quorumAgrees judges the removal of a member whose vote nobody counts on. Without a healthy quorum it could not be
-// agreed on, and with one, a quorum of what remains is healthy too, whichever open call lands. It is asked for learners
-// as well, since a member may be listed as learner and vote all the same (etcd issue 19557).
+// quorumAgrees judges the removal of a member whose vote nobody counts on (invariants I1, I5). Without a healthy quorum
+// it could not be agreed on, and with one, a quorum of what remains is healthy too, whichever open call lands. It is asked
+// for learners as well, since a member may be listed as learner and vote all the same (etcd issue 19557).
 func (q *question) quorumAgrees() reason.Finding {
 	if !HasQuorum(q.View) {
 		return counting(q.about(reason.NoHealthyQuorum), q.HealthyVoters, facts.Quorum(q.Voters))
@@ -73,8 +73,8 @@ func (q *question) waitsFor(fit func(*facts.HostedMember) bool) reason.Finding {
 	return reason.Finding{}
 }
 
-// replaced judges the removal of a healthy voter (rules R6.2, R6.3). A voter that stays and is not healthy is named
-// first: no replacement can get a vote beside it.
+// replaced judges the removal of a healthy voter (rules R6.2, R6.3, invariant I1). A voter that stays and is not healthy
+// is named first: no replacement can get a vote beside it.
 func (q *question) replaced() reason.Finding {
 	if no := q.waitsFor(func(m *facts.HostedMember) bool { return m.IsHealthy() || m.Leaves() }); no.Reason != "" {
 		return no

@@ -134,7 +134,7 @@ func InstallBeside(v *facts.View, name facts.NodeName) facts.NodeName {
 }
 
 // restarts reports whether the etcd pod is of another revision than the last that was Ready there. An install was then
-// taken back too late, and keeps the voter away.
+// taken back too late, and keeps the voter away (invariant I15).
 func restarts(status *facts.NodeStatus, node *facts.Node) bool {
 	pod := podOn(node)
 	return pod.Revision != status.Current && !pod.Ready.Holds() && !pod.Present.Fails()

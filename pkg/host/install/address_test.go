@@ -18,6 +18,12 @@ func TestNewCertificatesRestartOnlyAnEtcdThatAdvertisesAnOldAddress(t *testing.T
 		h.write(filepath.Join(h.Resources, hostFolder, "started.json"), `{"address":"`+started+`"}`)
 		h.Revision, h.Addresses = 0, []string{other.String()}
 		h.certify(h.authority, other)
+		kept := h.Config
+		kept.KeepRunning = true
+		err := Run(t.Context(), kept)
+		if after, _ := os.ReadFile(h.manifest()); err != nil || string(after) != string(before) {
+			t.Errorf("started at %q, and to be kept running: %v, with the manifest\n%s", started, err, after)
+		}
 		if err := Run(t.Context(), h.Config); err != nil {
 			t.Fatal(err)
 		}

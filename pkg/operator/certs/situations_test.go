@@ -84,6 +84,34 @@ func TestNodesWithANewAddressGetCertificatesOneAfterTheOther(t *testing.T) {
 	}
 }
 
+// R5.5
+func TestACertificateKeepsTheAddressThatTheMemberListHas(t *testing.T) {
+	address := netip.MustParseAddr("192.0.2.99")
+	moved := world.Node(world.B, func(n *facts.Node) { n.Addresses = []netip.Addr{address} })
+	updated := world.Member(world.B, func(m *facts.Member) { m.PeerURLs = []string{facts.PeerURL(address)} })
+	for name, test := range map[string]struct {
+		list  world.Edit
+		keeps bool
+	}{
+		"it is listed":           {func(*world.World) {}, true},
+		"the list is unknown":    {func(w *world.World) { w.MemberList, w.Members = facts.Unknown, nil }, true},
+		"it is no longer listed": {updated, false},
+	} {
+		b := newBench(t, running(t)...)
+		b.probe(moved, test.list)
+		hosts := func() []string {
+			return strings.Split(b.secret("etcd-peer-node-b").Annotations[certrotation.CertificateHostnames], ",")
+		}
+		issued := hosts()
+		if !slices.Contains(issued, address.String()) || slices.Contains(issued, world.B.Address().String()) != test.keeps {
+			t.Errorf("%s: the certificate is for %v", name, issued)
+		}
+		if b.probe(moved, updated); !slices.Equal(hosts(), issued) {
+			t.Errorf("%s: it was replaced by one for %v", name, hosts())
+		}
+	}
+}
+
 func TestTwoNodesDoNotShareASecret(t *testing.T) {
 	b := newBench(t, running(t)...)
 	wrote := b.probe(world.Facts(func(s *facts.Snapshot) {

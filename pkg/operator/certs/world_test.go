@@ -33,6 +33,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass/passtest"
@@ -280,7 +281,11 @@ func (b *bench) passOf(heartbeat time.Time, edits ...world.Edit) pass.Pass {
 			}}},
 		})
 	}
-	return pass.Pass{Decisions: decide.About(s), Objects: observe.Objects{
+	etcd := observe.Etcd{MemberList: s.MemberList}
+	for _, m := range s.Members {
+		etcd.Members = append(etcd.Members, etcdclient.Member{Name: m.Name, PeerURLs: m.PeerURLs})
+	}
+	return pass.Pass{Decisions: decide.About(s), Etcd: etcd, Objects: observe.Objects{
 		Etcd: observe.Found(&operatorv1.Etcd{}), Nodes: observe.Listed(nodes), KubeAPIServer: observe.Found(servers),
 	}}
 }

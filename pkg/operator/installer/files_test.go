@@ -177,16 +177,29 @@ func TestCertificatesReachAHostWithoutAMemberList(t *testing.T) {
 	h.expect("once the list is known", appFiles, "node-b")
 }
 
-// R5.5
-func TestAVoterThatQuorumNeedsIsNotRestartedForANewAddress(t *testing.T) {
+// R5.5, R13.10
+func TestFilesRestartNoMember(t *testing.T) {
 	h := newHosts(t)
 	address := netip.MustParseAddr("192.0.2.99")
 	moved := factstest.Node(factstest.B, func(n *facts.Node) { n.Addresses, n.PeerAddress = []netip.Addr{address}, address })
-	h.edits = []factstest.Edit{moved, factstest.Unhealthy(factstest.C, time.Minute)}
-	h.issue("node-b", "for the new address")
-	h.expect("while another voter is down", appFiles)
-	h.edits = []factstest.Edit{moved}
-	h.expect("when it is back", appFiles, "node-b")
+	for _, test := range []struct {
+		when     string
+		world    factstest.Edit
+		cluster  uint64
+		restarts bool
+	}{
+		{"all voters are healthy", func(*factstest.World) {}, 0xc1, false},
+		{"another voter is down", factstest.Unhealthy(factstest.C, time.Minute), 0xc1, false},
+		{"it does not answer the operator", factstest.Unhealthy(factstest.B, time.Minute), 0xc1, false},
+		{"the node has no member", factstest.MemberGone(factstest.B), 0xc1, true},
+		{"the members are unknown", func(*factstest.World) {}, 0, false},
+	} {
+		h.edits, h.clusterID = []factstest.Edit{moved, test.world}, test.cluster
+		h.issue("node-b", test.when)
+		if h.expect(test.when, appFiles, "node-b"); len(h.made) > 0 && restarts(h.made[0]) != test.restarts {
+			t.Errorf("%s: the pod has the arguments %q", test.when, h.made[0].Spec.Containers[0].Args)
+		}
+	}
 }
 
 // R13.10, R13.11
@@ -265,7 +278,7 @@ func TestAHostThatHasRunEtcdInstallsWithoutItsSecrets(t *testing.T) {
 	if AddFacts(&s, h.Secrets); s.NodeStatuses[0].Unfit {
 		t.Error("the node is unfit")
 	}
-	pod, err := h.installer(h.pass(), installerPod{Node: "node-a", Revision: 2, Name: "installer-2-node-a"})
+	pod, err := h.installer(h.pass(), installerPod{Node: "node-a", Revision: 2, Name: "installer-2-node-a", Permit: permitToInstall()})
 	h.must(err)
 	if got := mounted(pod); !slices.Equal(got, []string{"cluster/cluster.json"}) {
 		t.Errorf("the pod waits for %v", got)

@@ -48,7 +48,10 @@ func TestEachChangeIsMadeOnceAndReported(t *testing.T) {
 
 		<-time.After(6 * time.Second)
 		h.sync(h.observe(remove(h, 1, 3)))
-		h.wantSent("move leader to 3 at 1", "remove 1 at 3")
+		h.wantSent("move leader to 3 at 1")
+		<-time.After(time.Second)
+		h.sync(h.observe(remove(h, 1, 0)))
+		h.wantSent("remove 1 at 3")
 		list := h.list()
 		if len(list.Members) != 3 || list.Find(h.id(1)) != nil || list.Find(h.id(4)).Learner {
 			t.Errorf("got members %v", list.Members)
@@ -366,7 +369,7 @@ func TestAMemberThatIsGoneOrVotesAlreadyIsNoError(t *testing.T) {
 	run(t, func(h *harness) {
 		h.settle()
 		p := h.observe(remove(h, 2, 0))
-		p.Membership.Member = 0xdead
+		p.Membership.Member, p.Membership.Permit = 0xdead, permitToRemove(0xdead)
 		h.sync(p)
 		h.wantSent("remove 0 at 1")
 		h.wantCondition("Degraded", no, asExpected)
@@ -416,8 +419,9 @@ func TestLeadershipThatDoesNotMoveBlocksNoRemoval(t *testing.T) {
 		h.observe(nil)
 		h.etcd.Start(t, h.id(4))
 		<-time.After(6 * time.Second)
-		p := h.observe(remove(h, 1, 4))
-		h.sync(p)
+		h.sync(h.observe(remove(h, 1, 4)))
+		<-time.After(time.Second)
+		h.sync(h.observe(remove(h, 1, 4)))
 		// Member 4 is a learner, which cannot lead, and of which no change is asked.
 		if got := h.takeSent(); len(got) != 2 || got[1] == "remove 1 at 1" {
 			t.Errorf("sent %q, want an attempt to move leadership and the removal at another voter", got)
@@ -425,29 +429,6 @@ func TestLeadershipThatDoesNotMoveBlocksNoRemoval(t *testing.T) {
 		if list := h.list(); list.Find(h.id(1)) != nil {
 			t.Error("member 1 was not removed")
 		}
-	})
-}
-
-func TestARemovalWhosePassGrewOldWhileLeadershipMovedWaitsForTheNext(t *testing.T) {
-	run(t, func(h *harness) {
-		h.settle()
-		p := h.observe(remove(h, 1, 2))
-		h.before = func() { <-time.After(4 * time.Second) }
-		<-time.After(12 * time.Second)
-		h.sync(p)
-		h.wantSent("move leader to 2 at 1")
-		if h.source.Asked() != 1 {
-			t.Errorf("asked for %d passes, want 1", h.source.Asked())
-		}
-	})
-}
-
-func TestAnOperatorThatIsNotManagedAnyMoreOnceLeadershipHasMovedRemovesNothing(t *testing.T) {
-	run(t, func(h *harness) {
-		h.settle()
-		h.before = func() { h.operator.SetLive(operatorv1.Unmanaged) }
-		h.sync(h.observe(remove(h, 1, 2)))
-		h.wantSent("move leader to 2 at 1")
 	})
 }
 

@@ -17,12 +17,14 @@ import (
 	operatorv1 "github.com/openshift/api/operator/v1"
 	"github.com/openshift/library-go/pkg/controller/factory"
 	"github.com/openshift/library-go/pkg/operator/events"
+	"k8s.io/client-go/kubernetes/fake"
 	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -52,6 +54,7 @@ type harness struct {
 	context  factory.SyncContext
 	act      factory.SyncFunc
 	lease    error
+	kube     *fake.Clientset
 	// confirm is what live reads make of a decision; nil for no news.
 	confirm func(membership.Decision) (membership.Decision, error)
 	ids     map[int]facts.MemberID
@@ -66,7 +69,7 @@ func newHarness(t *testing.T, managed operatorv1.ManagementState) *harness {
 	h := &harness{
 		T: t, etcd: etcdclienttest.New(t, etcdclienttest.Options{MaxLearners: 1}),
 		ids: map[int]facts.MemberID{}, operator: passtest.NewEtcdResource(managed),
-		recorder: events.NewInMemoryRecorder("test", clock.RealClock{}),
+		recorder: events.NewInMemoryRecorder("test", clock.RealClock{}), kube: fake.NewClientset(),
 	}
 	h.eyes = h.etcd.Client(t)
 	client := etcdclient.New(etcdclient.Config{TLS: h.etcd.TLS(), Dial: func(urls []string, credentials func() (*tls.Config, error)) (etcdclient.Conn, error) {
@@ -90,6 +93,7 @@ func newHarness(t *testing.T, managed operatorv1.ManagementState) *harness {
 	}
 	operator := &pass.Operator{
 		Source: &h.source, Client: h.operator, Etcd: client, Recorder: h.recorder, MachineEvents: &h.machines, Clock: clock.RealClock{},
+		CallRecord: h.kube.CoreV1().ConfigMaps(""),
 	}
 	h.act = pass.Sync(operator, New(operator, client, func(context.Context) error { return h.lease }))
 	return h
@@ -310,7 +314,15 @@ func remove(h *harness, n, moveTo int) func(*pass.Pass) {
 	return func(p *pass.Pass) {
 		p.Membership.Action = membership.RemoveMember
 		p.Membership.Target = membership.Target{Member: h.id(n), Name: "node-a", Node: "node-a", Machine: "machine-a"}
-		p.Membership.MoveLeaderTo = h.id(moveTo)
+		p.Membership.MoveLeaderTo, p.Membership.Permit = h.id(moveTo), permitToRemove(h.id(n))
 		p.Membership.Finding = reason.Finding{Reason: reason.RemovingReplacedMember, Subject: "node-a", Other: "machine-a"}
 	}
+}
+
+// permitToRemove is the gate's Permit from a cluster in which the member is a learner.
+func permitToRemove(id facts.MemberID) gate.Permit {
+	s := factstest.New(factstest.Learner(factstest.D), factstest.Member(factstest.D, func(m *facts.Member) { m.ID = id }))
+	view := facts.NewView(&s)
+	permit, _ := gate.Ask(view, gate.Removal, view.Member(id))
+	return permit
 }
