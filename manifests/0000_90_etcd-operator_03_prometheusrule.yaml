@@ -62,6 +62,19 @@ spec:
           Check whether node {{ $labels.node }} is Ready, and read the log of pod etcd-{{ $labels.node }} in openshift-etcd. Run oc etcd explain to
           see whether it is safe to replace the host. Until then, etcd may not survive the loss of another member.
         runbook: docs/alerts.md#etcdmembersdown
+    # The operator reports only a link that has failed for a while between two members that run, so this waits for nothing, and
+    # planned work excuses nothing. The error is no label, since each change of it would be a new alert.
+    - alert: etcdPeerLinkBroken
+      expr: max by (node, peer) (label_replace(openshift_etcd_operator_peer_link_broken, "node", "$1", "member", "(.*)")) == 1
+      labels: {severity: warning, namespace: openshift-etcd}
+      annotations:
+        summary: >-
+          etcd on node {{ $labels.node }} cannot connect to port 2380 of node {{ $labels.peer }}:
+          {{ with query (printf "openshift_etcd_operator_peer_link_broken{member=%q,peer=%q}" $labels.node $labels.peer) }}{{ (first .).Labels.error }}{{ end }}.
+        description: >-
+          Allow TCP port 2380 between the two nodes, in both directions. Until then, do not restart another control-plane node: etcd may
+          need it for quorum. Run oc etcd explain to see which.
+        runbook: docs/alerts.md#etcdpeerlinkbroken
     - alert: etcdHighNumberOfLeaderChanges
       expr: >-
         max(increase(etcd_server_leader_changes_seen_total{job="etcd"}[15m])) >= 4

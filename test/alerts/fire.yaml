@@ -315,6 +315,33 @@ tests:
           Do not restart, add or remove a member. Compare the list of node b, which does not have it, with those of the others.
         runbook: docs/alerts.md#etcdmemberlistsdiffer
 
+- name: A link breaks in one direction during a rollout, its error changes, and it is repaired.
+  interval: 1m
+  input_series:
+  - *leader
+  - *up
+  - *operator
+  - {series: 'openshift_etcd_operator_planned_work{kind="rollout"}', values: 1x30}
+  - {series: 'openshift_etcd_operator_peer_link_broken{member="b",peer="c",error="i/o timeout"}', values: _x5 1x4 stale}
+  - {series: 'openshift_etcd_operator_peer_link_broken{member="b",peer="c",error="no route to host"}', values: _x10 1x4 stale}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 4m, exp_samples: []}
+  - {expr: *firing, eval_time: 5m, exp_samples: [{labels: '{alertname="etcdPeerLinkBroken",severity="warning",node="b"}', value: 1}]}
+  # It stays one alert.
+  - {expr: 'count(count_over_time(ALERTS[1h]))', eval_time: 20m, exp_samples: [{labels: '{}', value: 1}]}
+  - {expr: *firing, eval_time: 15m, exp_samples: []}
+  alert_rule_test:
+  - eval_time: 12m
+    alertname: etcdPeerLinkBroken
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: openshift-etcd, node: b, peer: c}
+      exp_annotations:
+        summary: 'etcd on node b cannot connect to port 2380 of node c: no route to host.'
+        description: >-
+          Allow TCP port 2380 between the two nodes, in both directions. Until then, do not restart another control-plane node: etcd may
+          need it for quorum. Run oc etcd explain to see which.
+        runbook: docs/alerts.md#etcdpeerlinkbroken
+
 - name: Nobody takes care.
   interval: 1m
   input_series:
