@@ -178,7 +178,7 @@ func TestWhoGetsAVote(t *testing.T) {
 		"it misses the voter that leaves":     {edits{world.Deleting(c), world.Cut(d, c)}, ""},
 		"it misses the leader that leaves":    {edits{world.Deleting(a), world.Cut(d, a)}, "node-d and node-a"},
 		"two voters miss each other":          {edits{world.Cut(b, c)}, ""},
-		"all leave, and it reaches too few":   {edits{world.Deleting(a, b, c), world.Cut(d, b), world.Cut(d, c)}, "node-d and node-b"},
+		"all leave, and it reaches too few":   {edits{world.Deleting(a, b, c), world.Cut(d, b), world.Cut(d, c)}, "node-b and node-d"},
 		"its own promotion is repeated":       {edits{world.OpenCall(facts.CallPromote, d)}, ""},
 		"its removal may still land":          {edits{world.OpenCall(facts.CallRemove, d)}, "the removal of node-d"},
 		"a voter's removal may still land":    {edits{world.OpenCall(facts.CallRemove, b)}, "the removal of node-b"},
