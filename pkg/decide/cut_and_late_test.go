@@ -32,6 +32,7 @@ func TestCutLinksAndLateCallsBesideOtherWork(t *testing.T) {
 		dMayVote      = all(world.Learner(d), world.OpenCall(facts.CallPromote, d))
 		callsUnknown  = world.Facts(func(s *facts.Snapshot) { s.OpenCallsUnknown = true })
 		newRevision   = world.Facts(func(s *facts.Snapshot) { s.LatestRevision++ })
+		guardsUnknown = world.Facts(func(s *facts.Snapshot) { s.GuardList, s.Guards = facts.Unknown, nil })
 		movesKnown    = world.Facts(func(s *facts.Snapshot) { s.LeaderMoveList = facts.True })
 	)
 	installing := func(h world.Host) world.Edit {
@@ -78,6 +79,9 @@ func TestCutLinksAndLateCallsBesideOtherWork(t *testing.T) {
 			all(bMissesLeader, world.Deleting(b), installing(a)), members, reason.WaitingForPeerLink},
 		"it is not removed beside an open call": {
 			all(bMissesLeader, world.Deleting(b), world.OpenCall(facts.CallDefragment, c)), members, reason.WaitingForPeerLink},
+
+		"unknown guards do not prove that quorum is at risk anyway": {
+			all(world.Voter(d), world.Deleting(d), world.Cordoned(a, b), guardsUnknown), members, reason.WaitingForDrainedVoter},
 
 		"a learner that misses a leaving voter is promoted": {dMissesB, learner, reason.PromotingLearner},
 		"it is not promoted beside a drained voter":         {all(dMissesB, aIsDrained), learner, reason.LearnerWaitsForPeerLink},

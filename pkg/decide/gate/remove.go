@@ -89,10 +89,11 @@ func (q *question) replaced() reason.Finding {
 		return no
 	}
 	// A node whose drain has passed may be switched off at any time. If the others are no quorum without it, the subject
-	// must stay, unless they are none with the subject either.
+	// must stay, unless they are known to be none with the subject either.
 	staying, drained := q.others(func(m *facts.HostedMember) bool { return !q.isDrained(m) })
 	need := facts.Quorum(q.Voters - 1)
-	if len(staying) < need && !q.isDrained(q.subject) && len(staying)+1 >= facts.Quorum(q.Voters) {
+	noneWithSubject := q.GuardList.Holds() && (q.isDrained(q.subject) || len(staying)+1 < facts.Quorum(q.Voters))
+	if len(staying) < need && !noneWithSubject {
 		return with(q.about(reason.WaitingForDrainedVoter), drained.Label())
 	}
 	return cmp.Or(q.linked(staying, min(need, len(staying))), q.noInstallInFlight())
