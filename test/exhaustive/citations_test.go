@@ -30,7 +30,7 @@ var neverCited = map[string]string{
 	"MachineMigrating":    byMigration,
 	"WaitingForMigration": byMigration,
 
-	"R21.1": byGate, "R21.2": byGate, "R21.3": byGate, "R10.6": byGate,
+	"R21.2": byGate, "R21.3": byGate, "R10.6": byGate,
 	"PeerLinkUnknown": byGate, "WaitingForPeerLink": byGate, "LearnerWaitsForPeerLink": byGate, "GuardOfSpareVoter": byGate,
 	"LeaderLeavesBrokenLink": byGate, "WaitingForOpenCall": byGate, "OpenCallsUnknown": byGate, "RestartingAtNewAddress": byGate,
 

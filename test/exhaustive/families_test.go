@@ -14,6 +14,7 @@ func families() []family {
 		fourAndFiveMembers(),
 		sixVoters(),
 		orderOfRemovals(),
+		removalsBesideDrains(),
 		pairsOfFacts(),
 		deaths(),
 		membersWithoutData(),

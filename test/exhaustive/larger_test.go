@@ -102,6 +102,28 @@ func sixVoters() family {
 	}
 }
 
+// removalsBesideDrains has voters whose nodes are drained, and may be switched off at any time (rule R21.1).
+func removalsBesideDrains() family {
+	v, drained := member(voter), func(h *host) { h.cordoned, h.guard = true, noGuard }
+	kinds := []host{v, with(v, cordoned), with(v, drained), with(v, leaving), with(v, leaving, drained)}
+	return family{
+		name: "removals beside drains", unknownEvery: 1,
+		each: func(visit func(w *world) bool) {
+			w := ordinary()
+			w.cores = membershipCore
+			var number uint64
+			for size := 3; size <= 6; size++ {
+				w.desired = size - 1
+				multisets(len(kinds), size, func(choice []int) bool {
+					place(&w, kinds, choice, number)
+					number++
+					return visit(&w)
+				})
+			}
+		},
+	}
+}
+
 // orderOfRemovals is rule R6.6: several may go, and failure domains, deletion times and names say who is first.
 func orderOfRemovals() family {
 	v := member(voter)

@@ -140,7 +140,23 @@ func deathTakes(w *world, t *tally, i int) time.Duration {
 // leavesSoon: a healthy voter whose Machine is deleting has its replacement, and all voters live (rules R6.2, R6.3).
 func leavesSoon(w *world, t *tally, i int) bool {
 	return w.bootstrapComplete == yes && !t.bootstrap && w.desired > 0 && w.hosts[i].role.votes() && t.healthy[i] && t.leaves(w, i) &&
-		t.voters-1 >= w.desired && t.votersWell(w, i)
+		t.voters-1 >= w.desired && t.votersWell(w, i) && !neededBesideDrains(w, t, i)
+}
+
+// neededBesideDrains: the voters whose nodes are not drained may be a quorum with voter i, and are none without it.
+func neededBesideDrains(w *world, t *tally, i int) bool {
+	with, without := 0, 0
+	for j := 0; j < w.n; j++ {
+		n := t.nodeHost(w, j)
+		drained := n != nil && n.present() && n.cordoned && (w.guardList != yes || !n.guard.ready())
+		if w.hosts[j].role.votes() && !drained {
+			with++
+			if j != i {
+				without++
+			}
+		}
+	}
+	return (with > t.voters/2 || w.guardList != yes) && without <= (t.voters-1)/2
 }
 
 // leavesNow: besides, no install is in flight, and the API servers know the voters that remain (rule R6.2).
@@ -426,7 +442,7 @@ func (c *checker) checkMembership(w *world, t *tally, d *membership.Decision) {
 	if want := wantEndpoints(w, t); d.Endpoints != want && !w.sharesAddress() {
 		c.fail("R13.9", "the rules make of etcd-endpoints %+v, the decision %+v", want, d.Endpoints)
 	}
-	c.checkLeader(w, t, d, subject)
+	c.checkLeader(w, t, d, decided)
 	c.checkWaitIsVisible(w, t, d)
 	c.checkOrphanIsNamed(w, t, d)
 	c.checkEvenVoters(w, t, d)
@@ -504,8 +520,6 @@ func (c *checker) membershipInvariants(w *world, t *tally, d *membership.Decisio
 	case membership.Wait:
 		if d.PeerURL != "" || d.MoveLeaderTo != 0 && d.Reason != reason.WaitingForEndpoints {
 			c.fail("I2", "a wait carries out part of a change")
-		} else if d.MoveLeaderTo != 0 {
-			c.checkEarlyTransfer(w, t, d)
 		}
 		return
 	case membership.RemoveMember, membership.PromoteLearner, membership.AddLearner:
@@ -578,20 +592,10 @@ func (c *checker) removalInvariants(w *world, t *tally, h *host, subject int) {
 	}
 }
 
-// checkEarlyTransfer: leadership moves ahead of a removal only if etcd-endpoints already drops that leader, and as it would
-// for the removal itself (rule R6.7).
-func (c *checker) checkEarlyTransfer(w *world, t *tally, d *membership.Decision) {
-	if d.Endpoints.Without != d.Member {
-		c.fail("R6.7", "leadership moves from a voter that is not removed next")
-	}
-	removal := *d
-	removal.Action = membership.RemoveMember
-	c.checkLeader(w, t, &removal, c.subjectOf(w, removal.Action, &removal.Target))
-}
-
-// checkLeader: rule R6.7.
+// checkLeader: rule R6.7. Leadership also moves while the next removal waits for etcd-endpoints alone.
 func (c *checker) checkLeader(w *world, t *tally, d *membership.Decision, subject int) {
-	if d.Action != membership.RemoveMember || w.leader != subject {
+	next := d.Action == membership.Wait && d.Reason == reason.WaitingForEndpoints && d.Endpoints.Without == d.Member
+	if d.Action != membership.RemoveMember && !next || w.leader != subject {
 		if d.MoveLeaderTo != 0 {
 			c.fail("R6.7", "leadership is moved although nobody who leads is removed")
 		}

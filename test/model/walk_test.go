@@ -26,7 +26,7 @@ func walkWorlds() []*world {
 	return []*world{
 		of(5, 5, "five voters, everything at once", 10, faults{deletion: 5, hostDeath: 1, upkeep: 5, memberCrash: 2, revisionWish: 3, badRevision: 1, hookStrip: 2, guardChange: 1, operatorCrash: 2, installerLoss: 2, manifestLoss: 1}),
 		of(5, 5, "five voters, cut off, crashed and silent", 8, faults{deletion: 3, peerCut: 2, operatorCut: 3, kubeletStop: 1, memberCrash: 3, upkeep: 3}),
-		of(3, 3, "three voters, all that the gate is asked about", 6, everyFeature(2), oneWay),
+		of(3, 3, "three voters, all that the gate is asked about", 6, everyFeature(2), oneWay, oneLossOfData),
 		of(5, 5, "five voters, all that the gate is asked about", 7, everyFeature(2), oneWay),
 		of(3, 3, "three voters, up to ten machines", 10, faults{deletion: 6, extraMachine: 4, upkeep: 5, revisionWish: 3, hookStrip: 2, hookTheft: 2, foreignHook: 2, failedProvisioning: 1}),
 		of(3, 3, "three voters, lost hosts", 8, faults{deletion: 3, hostDeath: 2, kubeletStop: 1, lostNode: 1, lostAddresses: 1, reusedAddress: 1, forcedDeletion: 1, upkeep: 3, operatorCrash: 2}, ordered),
@@ -34,6 +34,9 @@ func walkWorlds() []*world {
 		of(3, 3, "three voters, API servers and guards that end", 6, faults{deletion: 3, upkeep: 4, guardEnd: 3, guardChange: 2, drainExclusion: 1, memberCrash: 1}, withAPIServers),
 	}
 }
+
+// oneLossOfData: a second one would cost most walks their quorum for good.
+func oneLossOfData(w *world) { w.granted[dataLoss] = 1 }
 
 // TestWalk goes at random through worlds beyond the size that can be explored, with the moves and the checks of the
 // model; from where it ends, the state in which all is well must be in reach without a further fault. A failure prints the
