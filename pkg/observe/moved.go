@@ -22,6 +22,11 @@ func (c *conversion) convertMoves() {
 		m.OldAddress = slices.ContainsFunc(c.s.Nodes, func(n facts.Node) bool {
 			return string(n.Name) == m.Name && len(n.Addresses) > 0 && !n.AddressUnreadable && !facts.Share(n.Addresses, serves)
 		})
+		for _, p := range c.Etcd.Probes {
+			if p.Member == m.ID && p.ServedAt.IsValid() {
+				serves[0] = p.ServedAt
+			}
+		}
 		if slices.ContainsFunc(c.s.Nodes, func(n facts.Node) bool {
 			return string(n.Name) == m.Name && slices.Contains(n.Addresses, serves[0]) && !facts.Share(n.Addresses, m.PeerAddresses)
 		}) {

@@ -1,6 +1,8 @@
 package observe
 
 import (
+	"net/netip"
+
 	configv1 "github.com/openshift/api/config/v1"
 	configv1alpha1 "github.com/openshift/api/config/v1alpha1"
 	machinev1 "github.com/openshift/api/machine/v1"
@@ -107,6 +109,8 @@ type Probe struct {
 	// Served is True when the member served the read that its role asks for (linearizable for a voter, serializable for a
 	// learner), False when that failed or timed out, Unknown when it was not tried.
 	Served facts.Fact
+	// ServedAt is the address of the member's Node, if the member answered there and not at its client URL.
+	ServedAt netip.Addr
 	// Error says why Served is False; it is text for people.
 	Error string
 	// CannotServe is True when the member itself answered that it cannot serve (rule R6.1).

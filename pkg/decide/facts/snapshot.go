@@ -155,8 +155,8 @@ type Member struct {
 	// PeerAddresses are the canonical addresses of PeerURLs, in their order. It is empty when any of them could not be
 	// read (see ParsePeerURL): such a member is owned by nobody knows whom.
 	PeerAddresses []netip.Addr
-	// MovedTo is the address in the member's client URL, if the Node of its name has that one and none of its peer
-	// addresses: the member has started at another address than its peers know (rule R5.5).
+	// MovedTo is the address at which the member serves, if the Node of its name has that one and none of its peer
+	// addresses: the member is at another address than its peers know (rule R5.5).
 	MovedTo netip.Addr `json:",omitzero"`
 	// Unreachable: it has moved, and has peers. It may still answer, over connections that it has opened itself.
 	Unreachable bool `json:",omitempty"`

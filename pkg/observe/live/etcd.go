@@ -30,14 +30,15 @@ func (l *observation) readEtcd(ctx context.Context) {
 		return
 	}
 	l.Etcd = observe.Etcd{MemberList: facts.True, ClusterID: listed.ClusterID, Members: listed.Members}
-	defer l.askLinks(ctx, listed.Members)()
-	probes, err := l.Config.Etcd.Probe(ctx, listed)
+	probes, servedAt, err := l.probe(ctx, listed)
 	l.report(err)
 	l.attendance.attend(listed, probes)
 	for i := range probes {
 		l.report(probes[i].AlarmsErr)
 		l.Etcd.Alarms = probes[i].Alarms
-		l.Etcd.Probes = append(l.Etcd.Probes, convertProbe(&probes[i]))
+		probe := convertProbe(&probes[i])
+		probe.ServedAt = servedAt[probe.Member]
+		l.Etcd.Probes = append(l.Etcd.Probes, probe)
 	}
 }
 

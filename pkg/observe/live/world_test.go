@@ -48,6 +48,8 @@ type world struct {
 	calls atomic.Int64
 	// attend replaces what attending a member does; nil for nothing.
 	attend func(context.Context, func(etcdclient.Header), etcdclient.Conn) error
+	// leadsTo has client URLs at which another one answers.
+	leadsTo map[string]string
 }
 
 // inWorld runs a test. The observer has not started yet.
@@ -101,6 +103,9 @@ func (w *world) wantFault(seen observe.Observation, text string) {
 }
 
 func (w *world) dial(urls []string, credentials func() (*tls.Config, error)) (etcdclient.Conn, error) {
+	if other, found := w.leadsTo[urls[0]]; found {
+		urls = []string{other}
+	}
 	conn, err := w.etcd.Dial(urls, credentials)
 	if err != nil {
 		return nil, err
