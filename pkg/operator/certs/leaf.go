@@ -173,7 +173,7 @@ func (r *reconciler) certificate(ctx context.Context, leaf *leaf, from *crypto.C
 	if from != nil {
 		klog.FromContext(ctx).Info("Issuing a certificate", "secret", leaf.secret, "signer", from.Config.Certs[0].Subject.CommonName, "fault", r.faults[leaf.secret])
 		next := *leaf
-		next.kept = r.listedAddresses(leaf)
+		next.kept = r.formerAddresses(leaf)
 		data, err := next.issue(from, r.now)
 		if err != nil {
 			r.Fail(fmt.Errorf("issue the certificate for Secret %s: %w", leaf.secret, err))
@@ -187,19 +187,18 @@ func (r *reconciler) certificate(ctx context.Context, leaf *leaf, from *crypto.C
 	return r.save(ctx, wanted)
 }
 
-// listedAddresses returns the addresses that the member list has for the member of a leaf's node (rule R5.5). Without a list,
-// it may still name any address of the present certificate.
-func (r *reconciler) listedAddresses(l *leaf) (addresses []string) {
+// formerAddresses returns the addresses that a new certificate keeps (rule R5.5): those that the member list has for the member,
+// and those of the present certificate. A host may still connect from an old address, and its peers check that.
+func (r *reconciler) formerAddresses(l *leaf) (addresses []string) {
 	if l.node == "" {
 		return nil
 	}
-	if !r.etcd.MemberList.Holds() {
-		if secret := r.secrets[l.secret]; secret != nil {
-			if present, err := crypto.CertsFromPEM(secret.Data[corev1.TLSCertKey]); err == nil {
-				return hostsIn(present[0])
+	if secret := r.secrets[l.secret]; secret != nil {
+		if present, err := crypto.CertsFromPEM(secret.Data[corev1.TLSCertKey]); err == nil {
+			for _, address := range present[0].IPAddresses {
+				addresses = append(addresses, address.String())
 			}
 		}
-		return nil
 	}
 	for _, m := range r.etcd.Members {
 		if m.Name != l.node {

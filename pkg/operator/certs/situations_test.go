@@ -85,19 +85,24 @@ func TestNodesWithANewAddressGetCertificatesOneAfterTheOther(t *testing.T) {
 }
 
 // R5.5
-func TestACertificateKeepsTheAddressThatTheMemberListHas(t *testing.T) {
+func TestACertificateKeepsAnOldAddress(t *testing.T) {
 	address := netip.MustParseAddr("192.0.2.99")
 	moved := world.Node(world.B, func(n *facts.Node) { n.Addresses = []netip.Addr{address} })
 	updated := world.Member(world.B, func(m *facts.Member) { m.PeerURLs = []string{facts.PeerURL(address)} })
 	for name, test := range map[string]struct {
-		list  world.Edit
-		keeps bool
+		list world.Edit
+		// lost: the Secret was deleted.
+		lost, keeps bool
 	}{
-		"it is listed":           {func(*world.World) {}, true},
-		"the list is unknown":    {func(w *world.World) { w.MemberList, w.Members = facts.Unknown, nil }, true},
-		"it is no longer listed": {updated, false},
+		"the list is unknown":                {func(w *world.World) { w.MemberList, w.Members = facts.Unknown, nil }, false, true},
+		"the host may still connect from it": {updated, false, true},
+		"only the list has it":               {func(*world.World) {}, true, true},
+		"nothing has it":                     {updated, true, false},
 	} {
 		b := newBench(t, running(t)...)
+		if test.lost {
+			b.drop("etcd-peer-node-b")
+		}
 		b.probe(moved, test.list)
 		hosts := func() []string {
 			return strings.Split(b.secret("etcd-peer-node-b").Annotations[certrotation.CertificateHostnames], ",")
