@@ -112,3 +112,11 @@ func TestTheRestartAtANewAddressIsAnInstall(t *testing.T) {
 		}
 	}
 }
+
+// R5.5: its restart asks nobody, and its pod may be created in the same pass.
+func TestALearnerWithAnOldAddressIsNotPromotedBeforeItsRestart(t *testing.T) {
+	d := decide.About(world.New(world.Learner(world.D), world.Member(world.D, func(m *facts.Member) { m.OldAddress = true })))
+	if d.Rollout.Restart.Answer != rollout.MayStart || d.Membership.Reason != reason.WaitingForInstall {
+		t.Errorf("the restart: %s; the promotion: %s", d.Rollout.Restart.Answer, d.Membership.Reason)
+	}
+}

@@ -107,8 +107,8 @@ func (p *draft) learnerNodeStays(m *facts.HostedMember) reason.Finding {
 	if p.GuardsWanted() && !p.Guarded(m.NodeName) {
 		return reason.Finding{Reason: reason.WaitingForGuard, Subject: m.Label(), Other: string(m.NodeName)}
 	}
-	// An install on a node without a voter asked nobody (rule R8.2).
-	if p.MayBeInstalling(m.NodeName) {
+	// An install on a node without a voter asked nobody (rule R8.2), and neither does the restart at a new address that is due.
+	if p.MayBeInstalling(m.NodeName) || m.OldAddress && !p.StatusOf(m.NodeName).RestartTried {
 		return reason.Finding{Reason: reason.WaitingForInstall, Subject: m.Label(), Other: string(m.NodeName)}
 	}
 	return reason.Finding{}

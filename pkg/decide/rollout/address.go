@@ -38,10 +38,10 @@ func (p *draft) planRestart(d *Decision) {
 }
 
 // RestartWithFiles returns the Permit with which a pod that brings files to a node also restarts an etcd that has an old
-// address there (rule R13.10). That is for nodes which Decision.Restart cannot name: they have no member, or are a single
-// node whose member cannot be listed.
+// address there (rule R13.10). That is for nodes which Decision.Restart cannot name: their member has never started, or they
+// have none, or are a single node whose member cannot be listed.
 func RestartWithFiles(v *facts.View, node facts.NodeName) (permit gate.Permit) {
-	if hosts, _ := v.MemberOn(node); hosts.Fails() || !v.MemberList.Holds() {
+	if hosts, m := v.MemberOn(node); hosts.Fails() || m != nil && m.Learner && !m.Started || !v.MemberList.Holds() {
 		permit, _ = gate.AskNode(v, gate.NewAddress, node)
 	}
 	return permit

@@ -28,6 +28,10 @@ func bringOnlyFiles(pod *corev1.Pod, permit gate.Permit) {
 	}
 }
 
+func restarts(pod *corev1.Pod) bool {
+	return !slices.Contains(pod.Spec.Containers[0].Args, keepRunning)
+}
+
 // restartPod returns the name of the installer pod that may restart a member at its new address now; "" for none.
 func (w *planner) restartPod() string {
 	if restart := &w.rollout.Restart; restart.Answer == rollout.MayStart || restart.Answer == rollout.MayGoOn {

@@ -63,19 +63,17 @@ func TestThePodThatRestartsAMovedMember(t *testing.T) {
 	}
 }
 
-func restarts(pod *corev1.Pod) bool {
-	return !slices.Contains(pod.Spec.Containers[0].Args, keepRunning)
-}
-
-// R21.1
-func TestNoInstallerPodIsMadeWithoutAPermit(t *testing.T) {
-	if pod, err := cached(t).installer(members(), installerPod{Node: "node-a", Revision: 2, Name: "installer-2-node-a"}); err == nil {
-		t.Errorf("got pod %s", pod.Name)
+func TestNoInstallerPodIsMadeWithoutAPermitForItsNode(t *testing.T) {
+	for _, permit := range []gate.Permit{{}, permitToInstall("b")} {
+		if pod, err := cached(t).installer(members(), installerPod{Node: "a", Revision: 2, Name: "installer-2-a", Permit: permit}); err == nil {
+			t.Errorf("got pod %s", pod.Name)
+		}
 	}
 }
 
-func permitToInstall() gate.Permit {
-	s := factstest.New()
-	permit, _ := gate.AskNode(facts.NewView(&s), gate.Install, factstest.A.Node())
+// permitToInstall is the gate's Permit for a single node.
+func permitToInstall(node facts.NodeName) gate.Permit {
+	s := facts.Snapshot{Topology: facts.SingleReplica, NodeList: facts.True}
+	permit, _ := gate.AskNode(facts.NewView(&s), gate.Install, node)
 	return permit
 }

@@ -73,6 +73,7 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 			r.Fail(err)
 			continue
 		}
+		bringOnlyFiles(wanted, rollout.RestartWithFiles(view, node.Name))
 		if last := newest(pods, string(node.Name)); last != nil && c.isEvidence(p, last) && !isOld(p, last, wanted) {
 			continue
 		}
@@ -92,7 +93,6 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 			passBy(r, c.Clock.Now().Add(judgeAgain))
 			return
 		}
-		bringOnlyFiles(wanted, rollout.RestartWithFiles(view, node.Name))
 		err = c.replace(ctx, wanted)
 		r.Fail(err)
 		r.Again = err == nil
@@ -116,6 +116,10 @@ func filesName(pod *corev1.Pod) string { return appFiles + "-" + pod.Spec.NodeNa
 // unless it waits for hosts that may have moved.
 func isOld(p *pass.Pass, last, wanted *corev1.Pod) bool {
 	if last.Annotations[filesAnnotation] != wanted.Annotations[filesAnnotation] {
+		return true
+	}
+	if restarts(wanted) && !restarts(last) {
+		// The last pod had to leave a member running, which may have had an old address.
 		return true
 	}
 	list := wanted.Annotations[clusterAnnotation]

@@ -200,6 +200,13 @@ func TestFilesRestartNoMember(t *testing.T) {
 			t.Errorf("%s: the pod has the arguments %q", test.when, h.made[0].Spec.Containers[0].Args)
 		}
 	}
+	h.edits, h.clusterID = []factstest.Edit{moved, factstest.MemberGone(factstest.B)}, 0xc1
+	h.settle()
+	h.edits = h.edits[:1]
+	h.issue("node-b", "while its member is listed")
+	h.settle()
+	h.edits = h.edits[:2]
+	h.expect("once its member has been removed", appFiles, "node-b")
 }
 
 // R13.10, R13.11
@@ -278,7 +285,7 @@ func TestAHostThatHasRunEtcdInstallsWithoutItsSecrets(t *testing.T) {
 	if AddFacts(&s, h.Secrets); s.NodeStatuses[0].Unfit {
 		t.Error("the node is unfit")
 	}
-	pod, err := h.installer(h.pass(), installerPod{Node: "node-a", Revision: 2, Name: "installer-2-node-a", Permit: permitToInstall()})
+	pod, err := h.installer(h.pass(), installerPod{Node: "node-a", Revision: 2, Name: "installer-2-node-a", Permit: permitToInstall("node-a")})
 	h.must(err)
 	if got := mounted(pod); !slices.Equal(got, []string{"cluster/cluster.json"}) {
 		t.Errorf("the pod waits for %v", got)

@@ -249,7 +249,7 @@ func TestAnInstallerPodKnowsWhetherTheVoterWasDown(t *testing.T) {
 		etcd.Status.NodeStatuses = []operatorv1.NodeStatus{status("a", 1, 2)}
 		p := members()
 		p.Objects = observe.Objects{Etcd: observe.Found(etcd), Pods: observe.Listed([]corev1.Pod{})}
-		p.Rollout.Install = []rollout.NodePermission{{Node: "a", Answer: rollout.MayGoOn, Permit: permitToInstall(), Finding: reason.Finding{Reason: about}}}
+		p.Rollout.Install = []rollout.NodePermission{{Node: "a", Answer: rollout.MayGoOn, Permit: permitToInstall("a"), Finding: reason.Finding{Reason: about}}}
 		pod, err := cached(t).installer(p, planFrom(p, now).Create[0])
 		if err != nil {
 			t.Fatal(err)

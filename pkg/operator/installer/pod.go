@@ -42,6 +42,9 @@ var bundleKeys = []string{"server-ca-bundle.crt", "metrics-ca-bundle.crt"}
 
 // installer returns the pod that puts a revision on a node. First it tries that revision's etcd there (rule R13.6).
 func (c *controller) installer(p *pass.Pass, w installerPod) (*corev1.Pod, error) {
+	if string(w.Permit.Node()) != w.Node {
+		w.Permit = gate.Permit{}
+	}
 	if err := pass.Permits(w.Permit, gate.Install, gate.NewAddress); err != nil {
 		return nil, err
 	}

@@ -77,7 +77,7 @@ func members() *pass.Pass {
 
 // R12.6
 func TestAnInstallerGetsWhatItsNodeNeedsAndNoMore(t *testing.T) {
-	pod, err := cached(t).installer(members(), installerPod{Node: "a", Revision: 2, Name: "installer-2-a", Permit: permitToInstall()})
+	pod, err := cached(t).installer(members(), installerPod{Node: "a", Revision: 2, Name: "installer-2-a", Permit: permitToInstall("a")})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +126,7 @@ func TestTheTrialRunsTheRevisionsEtcd(t *testing.T) {
 		factstest.Status("c", func(s *facts.NodeStatus) { s.Current-- }),
 	)
 	p.Snapshot.ClusterID = 1
-	pod, err := cached(t).installer(p, installerPod{Node: "a", Revision: 2, Name: "installer-2-a", Permit: permitToInstall()})
+	pod, err := cached(t).installer(p, installerPod{Node: "a", Revision: 2, Name: "installer-2-a", Permit: permitToInstall("a")})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -161,7 +161,7 @@ func TestFilesAreOldWhenTheirContentIs(t *testing.T) {
 
 // U5: a node that lost its manifest, or is new, waits for the first revision of this operator. It comes within seconds.
 func TestARevisionOfTheFormerOperatorIsNotInstalled(t *testing.T) {
-	if pod, err := cached(t).installer(members(), installerPod{Node: "a", Revision: 1, Name: "installer-1-a", Permit: permitToInstall()}); err == nil || !strings.Contains(err.Error(), "the next revision") {
+	if pod, err := cached(t).installer(members(), installerPod{Node: "a", Revision: 1, Name: "installer-1-a", Permit: permitToInstall("a")}); err == nil || !strings.Contains(err.Error(), "the next revision") {
 		t.Errorf("got %v, %v", pod, err)
 	}
 }

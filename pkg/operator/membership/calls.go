@@ -21,24 +21,30 @@ type quietSince map[string]time.Time
 // over returns the entries of the record that can no longer land.
 func (q quietSince) over(p *pass.Pass, record map[string]string) map[string]string {
 	view := facts.NewView(&p.Snapshot)
-	quiet := view.MemberList.Holds() && view.HealthyVoters == view.Voters
 	maps.DeleteFunc(q, func(key string, _ time.Time) bool {
 		_, open := record[key]
-		return !open || !quiet
+		return !open
 	})
 	over := map[string]string{}
 	for key, value := range record {
 		since, known := q[key]
 		call, readable := observe.ReadOpenCall(key, value)
+		quiet := view.MemberList.Holds() && view.HealthyVoters == view.Voters
+		if m := view.Member(call.Member); readable && call.Kind == facts.CallDefragment && m != nil {
+			// No other member ever had that call.
+			quiet = m.IsHealthy()
+		}
 		switch {
 		case readable && !view.MayLand(call):
 			// It holds up nothing, so it is left until no change is under way.
 			if p.Membership.Reason == reason.MembershipAsExpected {
 				over[key] = value
 			}
-		case quiet && !known:
+		case !quiet:
+			delete(q, key)
+		case !known:
 			q[key] = view.ObservedAt
-		case quiet && view.ObservedAt.Sub(since) >= ruledOutAfter:
+		case view.ObservedAt.Sub(since) >= ruledOutAfter:
 			over[key] = value
 		}
 	}

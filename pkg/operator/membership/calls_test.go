@@ -13,6 +13,7 @@ import (
 	k8stesting "k8s.io/client-go/testing"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -151,5 +152,38 @@ func TestBesideABrokenLinkALeaderIsRemovedOnlyAfterItsTransfer(t *testing.T) {
 		<-time.After(pass.Busy)
 		attempt()
 		h.wantSent("move leader to 0 at 1")
+	})
+}
+
+func TestADefragmentationIsRuledOutWhileAnotherVoterIsDown(t *testing.T) {
+	p := &pass.Pass{}
+	p.Snapshot = factstest.New(factstest.HostDead(factstest.C, time.Hour))
+	record := map[string]string{}
+	for _, kind := range []facts.CallKind{facts.CallDefragment, facts.CallRemove} {
+		key, value := observe.OpenCallEntry(facts.OpenCall{Kind: kind, ClusterID: p.Snapshot.ClusterID, Member: factstest.A.ID()})
+		record[key] = value
+	}
+	quiet := quietSince{}
+	quiet.over(p, record)
+	p.Snapshot.ObservedAt = p.Snapshot.ObservedAt.Add(ruledOutAfter)
+	if got := slices.Collect(maps.Keys(quiet.over(p, record))); !slices.Equal(got, []string{"defragmentation.a"}) {
+		t.Errorf("ruled out are %q", got)
+	}
+}
+
+func TestACallThatEtcdKeepsRefusingIsSentEverLessOften(t *testing.T) {
+	run(t, func(h *harness) {
+		h.settle()
+		<-time.After(6 * time.Second)
+		h.sync(h.observe(add(h.etcd.Place(h))))
+		h.takeSent()
+		// The learner never starts.
+		for range 60 {
+			<-time.After(time.Second)
+			h.sync(h.observe(promote(h, 4)))
+		}
+		if got := len(h.takeSent()); got != 8 {
+			t.Errorf("%d promotions were sent in a minute, want 8", got)
+		}
 	})
 }

@@ -33,6 +33,11 @@ type controller struct {
 	// keptLeadership is the last member that failed to transfer leadership before its removal, and failedAt when.
 	keptLeadership facts.MemberID
 	failedAt       time.Time
+	// refusal is etcd's last refusal of a recorded call. Its record starts the next pass at once, so a call that is refused
+	// again and again waits until retryAt.
+	refusal reason.Finding
+	retryAt time.Time
+	backoff time.Duration
 	// changedAt is when the last change was answered: a pass that began before shows the member list from before.
 	changedAt time.Time
 	// refused are the reasons why members are not removed, by Machine, and existing the peer URLs that a member has already:
@@ -85,6 +90,10 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 	}
 	if d.Action == membership.Wait {
 		return reason.Finding{}
+	}
+	if c.refusal.Subject == d.Subject && c.Clock.Now().Before(c.retryAt) {
+		r.Next = c.retryAt
+		return c.refusal
 	}
 	change.Through = voterToAsk(view, d)
 	if change.Through == 0 && d.Action == membership.PromoteLearner {
@@ -179,6 +188,7 @@ func (c *controller) conclude(ctx context.Context, p *pass.Pass, err error, r *p
 	switch {
 	case err == nil:
 		log.Info("member list changed")
+		c.backoff = 0
 		c.changedAt, r.Again = c.Clock.Now(), true
 		c.record(p, d.Machine, eventOf[d.Action], d.Message())
 		return reason.Finding{}
@@ -206,6 +216,9 @@ func (c *controller) conclude(ctx context.Context, p *pass.Pass, err error, r *p
 			log.V(2).Info("etcd refused the change", "reason", err.Error())
 			wait = waitFor(d, reason.RefusedByEtcd)
 			wait.Other = refusal.Error()
+			if d.Action == membership.PromoteLearner || d.Action == membership.RemoveMember {
+				c.refusal, c.retryAt, c.backoff = wait, c.Clock.Now().Add(c.backoff), min(2*c.backoff+time.Second, pass.Busy)
+			}
 			return wait
 		}
 	}
@@ -223,6 +236,8 @@ func voterToAsk(view *facts.View, d *membership.Decision) facts.MemberID {
 		}
 		rank := 1
 		switch {
+		case m.OldAddress && d.Action != membership.PromoteLearner:
+			// A change is sent to the client URL in the member list, which may lead nowhere.
 		case m.ID == d.MoveLeaderTo:
 			rank = 4
 		case m.ID == view.Leader:

@@ -51,7 +51,9 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 }
 
 func (c *controller) move(ctx context.Context, p *pass.Pass) error {
-	if slices.ContainsFunc(p.Etcd.Members, func(m etcdclient.Member) bool { return c.etcd.Activity(ctx, m.ClientURLs...).Reading }) {
+	cut := p.Leader.Reason == reason.LeaderLeavesBrokenLink
+	reading := func(m etcdclient.Member) bool { return c.etcd.Activity(ctx, m.ClientURLs...).Reading }
+	if !cut && slices.ContainsFunc(p.Etcd.Members, reading) {
 		return pass.Outdated("a backup or a consistency check is reading the database")
 	}
 	now, err := c.Confirm(ctx, p)
@@ -81,7 +83,7 @@ func (c *controller) move(ctx context.Context, p *pass.Pass) error {
 		change := etcdclient.Change{Endpoints: p.Endpoints, Judged: etcdclient.JudgedFrom(&p.Snapshot), Through: from}
 		err = c.etcd.MoveLeader(ctx, change, p.Leader.To)
 	}
-	switch cut := p.Leader.Reason == reason.LeaderLeavesBrokenLink; {
+	switch {
 	case cut && err != nil:
 		c.Recorder.Warningf(eventFailed, "leadership may still be on %s, which has a broken link: %v", p.Leader.Subject, err)
 		return err
