@@ -19,6 +19,8 @@ type span struct{ from, to time.Duration }
 var (
 	// apiCommand is a step that only speaks to the API server.
 	apiCommand = regexp.MustCompile(`^run (kubectl|oc|oc-etcd) `)
+	// networkTool is in a command that can change what a host reaches.
+	networkTool = regexp.MustCompile(`\b(nsenter|ip|nft|ip6?tables|tc)\b`)
 	// inBackground is in a shell command that leaves a process behind.
 	inBackground = regexp.MustCompile(`[^&>|]&(\s|\)|$)`)
 )
@@ -28,9 +30,12 @@ func opaque(s history.Step) bool {
 	return strings.HasPrefix(s.Name, "run ") && (!apiCommand.MatchString(s.Name) || strings.Contains(s.Name, " exec ") || strings.Contains(s.Name, " rsh "))
 }
 
-// linksByHand reports whether a command has named the peer port by then. Any later command may cut or heal a link.
+// linksByHand reports whether a command has named the peer port and a network tool by then.
+// Any later command may cut or heal a link.
 func (j *judge) linksByHand(at time.Duration) bool {
-	return slices.ContainsFunc(j.Steps, func(s history.Step) bool { return s.From <= at && opaque(s) && strings.Contains(s.Name, "2380") })
+	return slices.ContainsFunc(j.Steps, func(s history.Step) bool {
+		return s.From <= at && opaque(s) && strings.Contains(s.Name, "2380") && networkTool.MatchString(s.Name)
+	})
 }
 
 // newFaults are the lab's own faults, the commands that may be faults, and elections that nobody asked for.

@@ -232,8 +232,8 @@ func TestALinkThatStaysCutNeedsItsAlert(t *testing.T) {
 		"in time":                {story: alert(newStory().cut(50), 90)},
 		"late":                   {alert(newStory().cut(50), 130), missedClaim},
 		"none, as an end exited": {story: alert(newStory().cut(50).restart(60, "mb"), 0)},
-		"cut by a command":       {story: alert(newStory().step(50, "run sh -c block 2380"), 90)},
-		"without a cut":          {alert(newStory().step(50, "run sh -c true"), 90), needlessClaim},
+		"cut by a command":       {story: alert(newStory().step(50, "run sh -c nft add rule tcp dport 2380 drop"), 90)},
+		"without a cut":          {alert(newStory().step(50, "run sh -c grep 2380 explain.txt"), 90), needlessClaim},
 	} {
 		j := &judge{Recording: test.story.Recording, samples: map[bool][]facts.Facts{}}
 		j.alertsOfFaults(j.alerts())
