@@ -99,7 +99,8 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	management.SetOperatorNotRemovable()
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	cc, err := fenced(ctx, cc, stop)
+	hedging := new(hedge)
+	cc, err := fenced(ctx, hedging.wrap(cc), stop)
 	if ctx.Err() != nil {
 		return nil
 	}
@@ -134,7 +135,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		Observer: restored.Observer(observer, etcd, c.kube.CoreV1()), Clock: cc.Clock, Record: record,
 		AddFacts: []func(*facts.Snapshot){
 			strips.AddFacts, func(s *facts.Snapshot) { installer.AddFacts(s, operand.SecretLister()) }, defragmentations.AddFacts, comparisons.AddFacts,
-			new(installer.MissingPods).AddFacts,
+			new(installer.MissingPods).AddFacts, hedging.see,
 			func(s *facts.Snapshot) { certs.AddFacts(s, operand.ConfigMapLister()) },
 			func(s *facts.Snapshot) { leader.AddFacts(s, operand.ConfigMapLister().ConfigMaps(operandNamespace)) },
 		},

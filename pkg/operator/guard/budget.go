@@ -115,10 +115,7 @@ func (w *budgetWriter) write(ctx context.Context, live *policyv1.PodDisruptionBu
 		before = fmt.Sprint(keeps(live))
 		changed := live.DeepCopy()
 		changed.Spec = wanted.Spec
-		// The resourceVersion lets only one of the attempts succeed.
-		after, err = hedged(ctx, func(ctx context.Context) (*policyv1.PodDisruptionBudget, error) {
-			return w.client.Update(ctx, changed.DeepCopy(), metav1.UpdateOptions{FieldManager: Name})
-		})
+		after, err = w.client.Update(ctx, changed, metav1.UpdateOptions{FieldManager: Name})
 	}
 	switch {
 	case apierrors.IsConflict(err), apierrors.IsAlreadyExists(err), apierrors.IsNotFound(err) && live != nil:

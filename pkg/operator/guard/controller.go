@@ -79,12 +79,11 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if d.Budget == guard.SetBudget || reshape {
-		_, err := hedged(ctx, func(ctx context.Context) (struct{}, error) { return struct{}{}, c.MayWrite(ctx) })
-		if err != nil {
+		if err := c.MayWrite(ctx); err != nil {
 			r.Fail(err)
 			return
 		}
-		live, err := hedged(ctx, c.budget.read)
+		live, err := c.budget.read(ctx)
 		if err != nil {
 			r.Fail(err)
 			return

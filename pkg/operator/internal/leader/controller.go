@@ -51,9 +51,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 }
 
 func (c *controller) move(ctx context.Context, p *pass.Pass) error {
-	cut := p.Leader.Reason == reason.LeaderLeavesBrokenLink
-	reading := func(m etcdclient.Member) bool { return c.etcd.Activity(ctx, m.ClientURLs...).Reading }
-	if !cut && slices.ContainsFunc(p.Etcd.Members, reading) {
+	if slices.ContainsFunc(p.Etcd.Members, func(m etcdclient.Member) bool { return c.etcd.Activity(ctx, m.ClientURLs...).Reading }) {
 		return pass.Outdated("a backup or a consistency check is reading the database")
 	}
 	now, err := c.Confirm(ctx, p)
@@ -83,14 +81,7 @@ func (c *controller) move(ctx context.Context, p *pass.Pass) error {
 		change := etcdclient.Change{Endpoints: p.Endpoints, Judged: etcdclient.JudgedFrom(&p.Snapshot), Through: from}
 		err = c.etcd.MoveLeader(ctx, change, p.Leader.To)
 	}
-	switch {
-	case cut && err != nil:
-		c.Recorder.Warningf(eventFailed, "leadership may still be on %s, which has a broken link: %v", p.Leader.Subject, err)
-		return err
-	case cut:
-		c.Recorder.Event(eventMoved, p.Leader.Message())
-		return nil
-	case err != nil:
+	if err != nil {
 		c.Recorder.Warningf(eventFailed, "leadership may still be on the slow disk of %s: %v", p.Leader.Subject, err)
 		return err
 	}
@@ -104,7 +95,7 @@ func (c *controller) move(ctx context.Context, p *pass.Pass) error {
 // conditions leave the measured times out: each change of a message is a write to the etcd that is slow.
 func conditions(p *pass.Pass, degraded, _ []pass.Line) []operatorv1.OperatorCondition {
 	var found []reason.Finding
-	if p.Leader.Reason != reason.LeaderNotSlow && p.Leader.Reason != reason.LeaderLeavesBrokenLink {
+	if p.Leader.Reason != reason.LeaderNotSlow {
 		found = append(found, p.Leader.Finding)
 	}
 	unknown := !p.Snapshot.MemberList.Holds()

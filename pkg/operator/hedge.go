@@ -1,0 +1,127 @@
+package operator
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/openshift/library-go/pkg/controller/controllercmd"
+	"k8s.io/client-go/rest"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+)
+
+const (
+	// hedgeInterval is how long a request may go unanswered before it is sent once more, up to maxAttempts times.
+	hedgeInterval = 400 * time.Millisecond
+	maxAttempts   = 8
+)
+
+// hedge repeats requests to the API server while a voter is not healthy (rule R10.7). API servers go on sending a share of
+// their requests to a voter that is cut off, where they hang. That is just when the budget must close.
+type hedge struct {
+	on atomic.Bool
+}
+
+// see switches the hedge on or off by the members of a pass.
+func (h *hedge) see(s *facts.Snapshot) {
+	if s.MemberList.Holds() {
+		h.on.Store(slices.ContainsFunc(s.Members, func(m facts.Member) bool { return !m.Learner && m.Health != facts.Healthy }))
+	}
+}
+
+// wrap returns a copy of cc whose clients use the hedge.
+func (h *hedge) wrap(cc *controllercmd.ControllerContext) *controllercmd.ControllerContext {
+	wrapped := *cc
+	wrapped.KubeConfig, wrapped.ProtoKubeConfig = rest.CopyConfig(cc.KubeConfig), rest.CopyConfig(cc.ProtoKubeConfig)
+	for _, config := range []*rest.Config{wrapped.KubeConfig, wrapped.ProtoKubeConfig} {
+		config.Wrap(func(next http.RoundTripper) http.RoundTripper { return hedgedTransport{h, next} })
+	}
+	return &wrapped
+}
+
+type hedgedTransport struct {
+	hedge *hedge
+	next  http.RoundTripper
+}
+
+// mayBeRepeated is true for small reads, for updates, which have a resourceVersion, and for server-side apply.
+func mayBeRepeated(r *http.Request) bool {
+	if r.Method == http.MethodGet {
+		return !r.URL.Query().Has("watch") && !r.URL.Query().Has("limit")
+	}
+	applies := r.Method == http.MethodPatch && strings.HasPrefix(r.Header.Get("Content-Type"), "application/apply-patch")
+	return r.GetBody != nil && (applies || r.Method == http.MethodPut)
+}
+
+// RoundTrip returns the first answer. It gives up no attempt before that, since the API server may only be slow.
+func (t hedgedTransport) RoundTrip(request *http.Request) (*http.Response, error) {
+	if !t.hedge.on.Load() || !mayBeRepeated(request) {
+		return t.next.RoundTrip(request)
+	}
+	if request.Body != nil {
+		defer request.Body.Close()
+	}
+	type answer struct {
+		response *http.Response
+		err      error
+	}
+	first := make(chan answer)
+	answered, end := context.WithCancel(context.Background())
+	defer end()
+	for attempts := 1; ; attempts++ {
+		ctx, cancel := context.WithCancel(request.Context())
+		attempt := request.Clone(ctx)
+		stop := context.AfterFunc(answered, cancel)
+		go func() {
+			var a answer
+			if request.GetBody != nil {
+				attempt.Body, a.err = request.GetBody()
+			}
+			if a.err == nil {
+				a.response, a.err = t.next.RoundTrip(attempt)
+			}
+			// The winner's context must last until its body has been read.
+			stop()
+			if a.err != nil {
+				cancel()
+			} else {
+				a.response.Body = cancelling{a.response.Body, cancel}
+			}
+			select {
+			case first <- a:
+			case <-answered.Done():
+				if a.err == nil {
+					_ = a.response.Body.Close()
+				}
+			}
+		}()
+		var again <-chan time.Time
+		if attempts < maxAttempts {
+			again = time.After(hedgeInterval)
+		}
+		select {
+		case a := <-first:
+			return a.response, a.err
+		case <-again:
+		}
+	}
+}
+
+// WrappedRoundTripper lets client-go reach the underlying transport.
+func (t hedgedTransport) WrappedRoundTripper() http.RoundTripper { return t.next }
+
+// cancelling is a body that ends its request's context when it is closed.
+type cancelling struct {
+	io.ReadCloser
+	cancel context.CancelFunc
+}
+
+func (c cancelling) Close() error {
+	defer c.cancel()
+	return c.ReadCloser.Close()
+}

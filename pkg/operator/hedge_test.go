@@ -1,0 +1,81 @@
+package operator
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+)
+
+// slowServer takes as long for each attempt as takes says, the last time for all further ones. It answers with the body.
+type slowServer struct {
+	takes    []time.Duration
+	attempts atomic.Int32
+}
+
+func (s *slowServer) RoundTrip(r *http.Request) (*http.Response, error) {
+	body, err := io.ReadAll(r.Body)
+	select {
+	case <-time.After(s.takes[min(int(s.attempts.Add(1)), len(s.takes))-1]):
+	case <-r.Context().Done():
+		return nil, r.Context().Err()
+	}
+	return &http.Response{Request: r, Body: io.NopCloser(strings.NewReader(string(body)))}, err
+}
+
+// R10.7
+func TestRequestsThatHangBesideAnUnhealthyVoterAreSentAgain(t *testing.T) {
+	const timeout, hangs = 10 * time.Second, time.Hour
+	twoHang := []time.Duration{hangs, hangs, 0}
+	for name, test := range map[string]struct {
+		method, query, content string
+		healthy                bool
+		takes                  []time.Duration
+		want                   time.Duration
+		attempts               int32
+	}{
+		"a read":                 {method: "GET", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
+		"an update":              {method: "PUT", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
+		"an apply":               {method: "PATCH", content: "application/apply-patch+yaml", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
+		"the API server is slow": {method: "GET", takes: []time.Duration{time.Second}, want: time.Second, attempts: 3},
+		"all hang":               {method: "GET", takes: []time.Duration{hangs}, want: timeout, attempts: maxAttempts},
+		"all voters are healthy": {method: "GET", healthy: true, takes: twoHang, want: timeout, attempts: 1},
+		"a watch":                {method: "GET", query: "watch=true", takes: twoHang, want: timeout, attempts: 1},
+		"an informer's list":     {method: "GET", query: "limit=500", takes: twoHang, want: timeout, attempts: 1},
+		"a JSON patch":           {method: "PATCH", content: "application/json-patch+json", takes: twoHang, want: timeout, attempts: 1},
+		"a creation":             {method: "POST", takes: twoHang, want: timeout, attempts: 1},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			h, server, s := new(hedge), &slowServer{takes: test.takes}, factstest.New()
+			if !test.healthy {
+				s = factstest.New(factstest.Unhealthy(factstest.C, 0))
+			}
+			h.see(&s)
+			ctx, cancel := context.WithTimeout(t.Context(), timeout)
+			defer cancel()
+			request, err := http.NewRequestWithContext(ctx, test.method, "https://api.invalid/?"+test.query, strings.NewReader("body"))
+			if err != nil {
+				t.Fatal(err)
+			}
+			request.Header.Set("Content-Type", test.content)
+			began := time.Now()
+			response, err := hedgedTransport{h, server}.RoundTrip(request)
+			synctest.Wait()
+			if took := time.Since(began); took != test.want || server.attempts.Load() != test.attempts || (err != nil) != (took == timeout) {
+				t.Fatalf("%s: got %v after %s and %d attempts", name, err, took, server.attempts.Load())
+			}
+			if err == nil {
+				defer response.Body.Close()
+				if body, _ := io.ReadAll(response.Body); string(body) != "body" || response.Request.Context().Err() != nil {
+					t.Errorf("%s: got %q, and the context says %v", name, body, response.Request.Context().Err())
+				}
+			}
+		})
+	}
+}
