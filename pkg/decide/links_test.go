@@ -56,10 +56,6 @@ func TestLeadershipLeavesABrokenLink(t *testing.T) {
 	cutOff := func(w *world.World) {
 		world.Cut(a, b)(w)
 		world.Unhealthy(b, time.Minute)(w)
-		w.LeaderMoveList = facts.True
-	}
-	moved := func(ago time.Duration) world.Edit {
-		return func(w *world.World) { w.LeaderMoves = []facts.LeaderMove{{From: a.ID(), Ago: ago}} }
 	}
 	briefly := func(w *world.World) {
 		for i := range w.Links {
@@ -71,8 +67,6 @@ func TestLeadershipLeavesABrokenLink(t *testing.T) {
 		to   facts.MemberID
 	}{
 		"even under a hold":         {world.Held(), c.ID()},
-		"a minute after a move":     {moved(time.Minute), c.ID()},
-		"no sooner":                 {moved(time.Minute - 1), 0},
 		"not for a moment's fault":  {briefly, 0},
 		"not if nobody reaches all": {world.Cut(b, c), 0},
 	} {

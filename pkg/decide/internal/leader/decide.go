@@ -17,8 +17,6 @@ const (
 	interval = 30 * time.Minute
 	// noReturn is how long a member gets no leadership after it was moved away. Its disk may be slow only while it leads.
 	noReturn = 24 * time.Hour
-	// linkInterval is the least time between two moves away from a broken link. One that fails blocks writes for a second.
-	linkInterval = time.Minute
 )
 
 // Decision is a move of leadership, or the reason why the leader stays.
@@ -82,8 +80,7 @@ func bridge(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
 		_, cut := v.BrokenLinkOf(m.ID)
 		return cut
 	}
-	if leader == nil || !isCut(leader) || !leader.IsHealthy() || !gate.HasQuorum(v) || v.Contradiction != "" ||
-		!v.LeaderMoveList.Holds() || slices.ContainsFunc(v.LeaderMoves, func(l facts.LeaderMove) bool { return l.Ago < linkInterval }) {
+	if leader == nil || !isCut(leader) || !leader.IsHealthy() || !gate.HasQuorum(v) || v.Contradiction != "" {
 		return nil
 	}
 	for _, m := range gate.Successors(v, leader) {

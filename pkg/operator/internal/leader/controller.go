@@ -31,6 +31,8 @@ type controller struct {
 	configMaps corev1client.ConfigMapInterface
 	// lease returns nil if a live read says that this process holds the leader lease.
 	lease func(context.Context) error
+	// leftLinkAt is the time of the last attempt to move leadership away from a broken link.
+	leftLinkAt time.Time
 }
 
 // New returns the controller. Its passes need AddFacts.
@@ -42,7 +44,12 @@ func New(
 }
 
 func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
-	if p.Leader.To != 0 {
+	switch {
+	case p.Leader.Reason == reason.LeaderLeavesBrokenLink:
+		moved, err := c.leaveBrokenLink(ctx, p)
+		r.Again = moved
+		r.Fail(err)
+	case p.Leader.To != 0:
 		err := c.move(ctx, p)
 		r.Again = err == nil
 		r.Fail(err)
@@ -95,7 +102,7 @@ func (c *controller) move(ctx context.Context, p *pass.Pass) error {
 // conditions leave the measured times out: each change of a message is a write to the etcd that is slow.
 func conditions(p *pass.Pass, degraded, _ []pass.Line) []operatorv1.OperatorCondition {
 	var found []reason.Finding
-	if p.Leader.Reason != reason.LeaderNotSlow {
+	if p.Leader.Reason != reason.LeaderNotSlow && p.Leader.Reason != reason.LeaderLeavesBrokenLink {
 		found = append(found, p.Leader.Finding)
 	}
 	unknown := !p.Snapshot.MemberList.Holds()
