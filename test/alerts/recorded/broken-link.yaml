@@ -1,0 +1,365 @@
+# hack/record-alerts.sh has recorded this in scenario broken-link. People write the interval, and the expected samples at the end.
+rule_files: [../rules.yaml]
+evaluation_interval: 10s
+tests:
+- interval: 10s
+  input_series:
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '332 339 358 373 391 400+11x2 436 447 464 482 497 507 516 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '335 343 362 377 396 405+11x2 441 453+18x2 505 515 524 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '338 346 365 381 400 409+11x2 445 458+18x2 510 520 529 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-0"}', values: '338 346 365 381 400 409+11x2 446 459+18x2 511 521 530 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-0"}', values: '338 346 365 381 400 409+11x2 446 459 478 496 512 522 531 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '338 346 365 381 400 409+11x2 446 459 478 496 512 522 531 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '330 339 354 370 384 393+10x2 428 440 461 474 488 499 507 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '334 343 359 377 392 401+10x2 436 449 470 483 498 509 517 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-1"}', values: '337 347 364 382 397 406+10x2 442 455 476 489 505 516 524 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '339 349 366 385 400 409+10x2 445 458 479 492 508 519 527 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-1"}', values: '339 349 366 385 400 409+10x2 445 458 479 492 508 519 527 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-1"}', values: '339 349 366 385 400 409 419 430 447 460 481 494 510 521 529 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '339 349 366 385 400 409 419 430 447 460 481 494 510 521 529 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '324 336 354 368 369+0x3 384 400 419 433 449 461 470 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-2"}', values: '331 343 361 376 377+0x3 393 409 428 442 459 471 480 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-2"}', values: '336 348 366 382 383+0x3 399 415 434 448 465 477 486 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-2"}', values: '340 352 370 386 387+0x3 404 420 439 454 471 483 492 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-2"}', values: '340 352 370 386 387+0x3 404 420 439 454 471 483 492 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.128",node="master-2"}', values: '340 352 370 386 387+0x3 405 421 440 455 472 484 493 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '340 352 370 386 387+0x3 405 421 440 455 472 484 493 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '0+0x14 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '0+0x14 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-0"}', values: '3497984 3538944 3604480 3698688 3776512 3899392 4046848 4087808 4165632 4292608 4403200 4534272 4595712+0x2 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-1"}', values: '3469312 3522560 3629056 3706880 3792896 3895296 4042752 4083712 4214784 4292608 4489216 4575232 4595712 4595712 4612096 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-2"}', values: '3530752 3608576 3633152 3665920 3694592+0x3 4153344 4276224 4448256 4538368 4562944 4591616 4591616 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-0"}', values: '3436544 3432448 3592192 3665920 3751936 3829760 3903488 3964928 4096000 4206592 4395008 4497408 4571136 4542464 4538368 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-1"}', values: '3444736 3477504 3608576 3694592 3747840+73728x2 3952640 4112384 4231168 4448256 4476928 4558848 4534272 4571136 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-2"}', values: '3461120 3461120 3592192 3665920 3678208+0x3 4116480 4169728 4399104 4435968 4546560 4526080 4567040 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="4fe026207995a320",job="etcd",node="master-2"}', values: '1+0x14 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="b83f7752604dc923",job="etcd",node="master-2"}', values: '1+0x14 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="c35b71d297498dc2",job="etcd",node="master-2"}', values: '1+0x14 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="4fe026207995a320",job="etcd",node="master-1"}', values: '1+0x14 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="b83f7752604dc923",job="etcd",node="master-1"}', values: '1+0x14 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="c35b71d297498dc2",job="etcd",node="master-1"}', values: '1+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-1"}', values: '2+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0064",node="master-1"}', values: '2+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-1"}', values: '2+0x13 3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-1"}', values: '3 3 4+0x5 5+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-1"}', values: '5 5 7+0x5 9+0x5 11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-1"}', values: '8 8 10+0x5 12+0x5 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-1"}', values: '8 8 10+0x5 12+0x5 14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-2"}', values: '2 2 3+0x5 4+0x5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-2"}', values: '6 6 8+0x5 9+0x5 11 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-2"}', values: '6 6 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-2"}', values: '6 6 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0064",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-0"}', values: '0+0x13 1 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-0"}', values: '2 2 3+0x5 4+0x5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-0"}', values: '6 6 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-0"}', values: '6 6 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-1"}', values: '2+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-1"}', values: '2+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-1"}', values: '2 2 3+0x5 4+0x5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-1"}', values: '5 5 7+0x5 8+0x5 9 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-1"}', values: '8 8 10+0x5 12+1x5 19 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-1"}', values: '8 8 10+0x5 12+1x5 19 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0064",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-0"}', values: '0 0 1+0x11 2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-0"}', values: '3 3 4+0x5 5+0x5 6 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-0"}', values: '6 6 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-0"}', values: '6 6 8+0x5 10+0x5 12 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-2"}', values: '2 2 3+0x5 4+0x5 5 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-2"}', values: '6 6 8+0x5 10+1x5 17 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-2"}', values: '6 6 8+0x5 10+1x5 17 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-1"}', values: '1+0x14 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-2"}', values: '1+0x3 0+0x3 1+0x6 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="4fe026207995a320"}', values: '1+0x14 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-1",server_id="c35b71d297498dc2"}', values: '1+0x14 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-2",server_id="b83f7752604dc923"}', values: '1+0x14 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-0"}', values: '1+0x7 2+0x6 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-1"}', values: '1+0x7 2+0x6 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-2"}', values: '1+0x7 2+0x6 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-1"}', values: '1+0x14 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-0"}', values: '8589934592+0x14 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-1"}', values: '8589934592+0x14 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-2"}', values: '8589934592+0x14 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Range",job="etcd",node="master-2"}', values: '0+0x3 3 7 10 22 23+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="Range",job="etcd",node="master-2"}', values: '0+0x3 7 14 20 25 29+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-0"}', values: '34 36+1x4 42 44 47 52 52+1x3 55 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-2"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="HashKV",job="etcd",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="HashKV",job="etcd",node="master-1"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="HashKV",job="etcd",node="master-2"}', values: '3+0x14 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="LeaseGrant",job="etcd",node="master-1"}', values: '18 18 20 20 22 22 23 23 25 25 27 28 30 30 32 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-0"}', values: '280 305 332 357 369 380 392 403 427 456 480+27x2 560 586 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-1"}', values: '189 207 228 246+9x4 302 325 346 366 387 407 428 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-2"}', values: '180 200 221 241 249 258+8x2 291 313 334 354 375 395 416 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MoveLeader",job="etcd",node="master-1"}', values: '0+0x7 1+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-0"}', values: '898 947 1000 1048 1080 1103 1122 1151 1196 1249 1286+50x2 1433 1480 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-1"}', values: '977 1025 1092 1135 1165 1197 1221 1252 1309 1358 1400 1452 1502 1540 1582 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-2"}', values: '667+32x2 759+0x4 800 834 864+28x2 947 978 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-0"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-1"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-2"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-0"}', values: '286 311 339 364 376+11x3 434 466 489 516 544+26x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-1"}', values: '292 315 342 367+11x3 413 441 470 495 521 548+26x2 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-2"}', values: '285+27x2 365+12x2 400 411 433 465+26x2 544 570 597 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-0"}', values: '297 303 312 319 333 339 351 358 366 375 383+10x3 422 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-1"}', values: '618 625 641 649 660 666 673 675 687 695 706 714 720 720 723 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-2"}', values: '214+0x7 216+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="MemberList",job="etcd",node="master-2"}', values: '0+0x3 1 1 3+0x8 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Range",job="etcd",node="master-2"}', values: '0+0x4 1 8 9 27+0x6 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Watch",job="etcd",node="master-2"}', values: '0+0x3 126 1191 1542 2999 3655+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-0"}', values: '8 8 9 9 10 10 11+0x2 12 12+1x3 15 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-0"}', values: '17 17 18 18+1x2 22+1x2 27 27+1x3 30 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-0"}', values: '32+1x5 39 41 44 49 49+1x3 52 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-0"}', values: '33 35+1x4 41 43 46 51 51+1x3 54 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.1",node="master-0"}', values: '34 36+1x4 42 44 47 52 52+1x3 55 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-0"}', values: '34 36+1x4 42 44 47 52 52+1x3 55 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-2"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-2"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.005",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="+Inf",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.005",node="master-1"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="+Inf",node="master-1"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.005",node="master-2"}', values: '3+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="+Inf",node="master-2"}', values: '3+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.005",node="master-1"}', values: '16 16 18 18 20 20 21 21 22+0x2 23 25 25 27 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.01",node="master-1"}', values: '18 18 20 20 22 22 23 23 24 24+1x2 28 28 30 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.025",node="master-1"}', values: '18 18 20 20 22 22 23 23 25 25 27 28 30 30 32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="+Inf",node="master-1"}', values: '18 18 20 20 22 22 23 23 25 25 27 28 30 30 32 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-0"}', values: '251 273 297 318 330 340 351 361 381 407 431 458 482 507 533 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-0"}', values: '265 289 315 339 351+11x2 383 405 432 456 483+25x2 559 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-0"}', values: '275 300 326 350 362+11x3 418 447 471 498+26x3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-0"}', values: '279 304 330 354 366+11x3 423 452 476+27x2 556 582 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-0"}', values: '280 305 332 357 369 380 392 403 427 456 480+27x2 560 586 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-0"}', values: '280 305 332 357 369 380 392 403 427 456 480+27x2 560 586 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-1"}', values: '184 202 223 241+9x2 267 276 295 316+20x4 417 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-1"}', values: '184 202 223 241+9x4 296 319+20x4 420 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-1"}', values: '186 204 225 243+9x4 299 322 343+20x3 424 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-1"}', values: '186 204 225 243+9x4 299 322 343 363 384 404 425 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-1"}', values: '189 207 228 246+9x4 302 325 346 366 387 407 428 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-1"}', values: '189 207 228 246+9x4 302 325 346 366 387 407 428 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-2"}', values: '176 196 217 237+9x2 265 273 289 311+20x4 412 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-2"}', values: '176 196 217 237+9x2 265 273 289 311 332+20x3 413 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-2"}', values: '178 198 219 239+9x2 267 275 292 314 335+20x3 416 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-2"}', values: '180 200 221 241+9x2 269 277 294 316 337 357 378 398 419 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-2"}', values: '180 200 221 241+9x2 269 277 294 316 337 357 378 398 419 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="0.005",node="master-1"}', values: '0+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="0.1",node="master-1"}', values: '0+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="0.25",node="master-1"}', values: '0+0x7 1+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MoveLeader",job="etcd",le="+Inf",node="master-1"}', values: '0+0x7 1+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-0"}', values: '620 646 685 710 730 743 752 771 803 843 872 909 956 1002 1047 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-0"}', values: '759 798 848 885 913 932 946 971 1010 1062 1097 1142 1190+47x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-0"}', values: '860 906 958 1002 1034 1056 1073 1100 1144 1197 1234+50x2 1381 1428 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-0"}', values: '891 939 991 1038 1070 1093 1111 1139 1183 1236 1273+50x2 1420 1467 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-0"}', values: '897 946 999 1047 1079 1102 1121 1150 1195 1248 1285+50x2 1432 1479 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-0"}', values: '898 947 1000 1048 1080 1103 1122 1151 1196 1249 1286+50x2 1433 1480 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-0"}', values: '898 947 1000 1048 1080 1103 1122 1151 1196 1249 1286+50x2 1433 1480 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-1"}', values: '786 826 884 914+26x2 982 1007 1031 1054 1069 1094 1128 1157 1194 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-1"}', values: '888 932 997 1037 1064 1095 1117 1147 1188 1223 1249 1291 1336 1371 1412 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-1"}', values: '955 1002 1069 1111 1141 1173 1195 1225 1276 1324 1362 1410 1460 1498 1540 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-1"}', values: '975 1023 1090 1132 1162 1194 1218 1249 1303 1352 1392 1443 1493 1531 1573 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-1"}', values: '977 1025 1092 1135 1165 1197 1221 1252 1309 1358 1400 1452 1502 1540 1582 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-1"}', values: '977 1025 1092 1135 1165 1197 1221 1252 1309 1358 1400 1452 1502 1540 1582 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-2"}', values: '410 429 453 466 466+1x3 479 491 499+12x2 542 563 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-2"}', values: '565 593 624 643 643+1x3 664 684 702 724 747 773 804 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-2"}', values: '640+31x2 727 727+1x3 749 779 808 834+27x2 919 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-2"}', values: '663 694 726 753 753+1x3 776 807 837 863 891 918 949 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-2"}', values: '665+32x2 757 757+1x3 797 831 862 889 917 944 975 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-2"}', values: '667+32x2 759 759+1x3 801 835 866 893 921 948 979 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.5",node="master-2"}', values: '667+32x2 759 759 764 768 773 814 848 879 906 934 961 992 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="1",node="master-2"}', values: '667+32x2 759 767+9x3 840 874 905 932 960 987 1018 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="2.5",node="master-2"}', values: '667+32x2 759 769 780+10x2 852 886 917 944 972 999 1030 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="5",node="master-2"}', values: '667+32x2 759 769 781+10x2 855 889 920 947 975 1002 1033 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="10",node="master-2"}', values: '667+32x2 759 769 781 794 812 875 909 940 967 995 1022 1053 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-2"}', values: '667+32x2 759 769 781 797 815 879 913 944 971 999 1026 1057 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.01",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.25",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.5",node="master-0"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-0"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-1"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.25",node="master-1"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.5",node="master-1"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-1"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.01",node="master-2"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.25",node="master-2"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.5",node="master-2"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-2"}', values: '2+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-0"}', values: '286 311 339 364 376+11x3 434 466 489 516 544+26x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-0"}', values: '286 311 339 364 376+11x3 434 466 489 516 544+26x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-1"}', values: '292 315 342 367+11x3 413 441 468 492 518 545+26x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-1"}', values: '292 315 342 367+11x3 413 441 470 495 521 548+26x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-1"}', values: '292 315 342 367+11x3 413 441 470 495 521 548+26x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-2"}', values: '284+27x2 364+12x2 399 410 431 463+26x2 542 568 595 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-2"}', values: '285+27x2 365+12x2 400 411 432 464+26x2 543 569 596 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-2"}', values: '285+27x2 365+12x2 400 411 433 465+26x2 544 570 597 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-2"}', values: '285+27x2 365+12x2 400 411 433 465+26x2 544 570 597 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-0"}', values: '225 226 234 237 246+4x2 259 264 268 276 285 293 303 311 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-0"}', values: '275 277 286 289 300 304 312 319 327 334 342 352 361 371 380 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-0"}', values: '292 297 306 313 327 332 344 351 359 366 374+10x3 413 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-0"}', values: '296 302 311 318 332 337 349 356+8x3 390+10x2 419 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-0"}', values: '296 302 311 318 332 338 350 357 365 374 382+10x3 421 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.25",node="master-0"}', values: '297 303 312 319 333 339 351 358 366 375 383+10x3 422 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-0"}', values: '297 303 312 319 333 339 351 358 366 375 383+10x3 422 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-1"}', values: '379 384 395+7x2 412 417 418 423 427 429 434 438 438 441 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-1"}', values: '508 514 529 536 545 550 556 557 566 570 575+6x2 587 590 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-1"}', values: '605 612 628 636 646 652 659 660 672+8x3 702 702 705 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-1"}', values: '616 623 639 647 657 663 670 672 684 692 702 710 716 716 719 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-1"}', values: '618 625 641 649 660 666 673 675 687 695 706 714 720 720 723 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-1"}', values: '618 625 641 649 660 666 673 675 687 695 706 714 720 720 723 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-2"}', values: '153+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-2"}', values: '196+0x7 197+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-2"}', values: '213+0x7 215+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-2"}', values: '214+0x7 216+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-2"}', values: '214+0x7 216+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.25",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.5",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-2"}', values: '0+0x3 100 1165 1516 2971 3626+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.01",node="master-2"}', values: '0+0x3 100 1165 1516 2973 3628+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.025",node="master-2"}', values: '0+0x3 100 1165 1516 2973 3629+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-2"}', values: '0+0x3 100 1165 1516 2973 3629+0x6 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-2"}', values: '0+0x3 126 1191 1542 2999 3655+0x6 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-0"}', values: '-25+5x14 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-1"}', values: '-24+5x14 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-2"}', values: '-25+5x14 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-1"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MachineNotDeleting"}', values: '_x5 1+0x2 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MembershipAsExpected"}', values: '1+0x4 stale _x3 1+0x5 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="PeerLinkBroken"}', values: '_x8 1 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-client",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-metric-client",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="served"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="served"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="served"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="served"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="served"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="served"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="served"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="served"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="served"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="stored"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_desired_voters{job="metrics"}', values: '3+0x14 stale'}
+  - {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="false",job="metrics"}', values: '0.1+0x14 stale'}
+  - {series: 'openshift_etcd_operator_hold_in_force{job="metrics",node="master-0"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_hold_in_force{job="metrics",node="master-1"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_hold_in_force{job="metrics",node="master-2"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_hold_in_force{job="metrics"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_last_pass_timestamp_seconds{job="metrics"}', values: '-6 2 15 20 30 37 49+10x3 84 96 110+10x2 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="leader"}', values: '_x9 1+0x5 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="voter"}', values: '1+0x8 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="b83f7752604dc923",job="metrics",member="master-2",role="voter"}', values: '1+0x4 stale _x3 1+0x5 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="leader"}', values: '1+0x8 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="voter"}', values: '_x9 1+0x5 stale'}
+  - {series: 'openshift_etcd_operator_member{health="unhealthy",id="b83f7752604dc923",job="metrics",member="master-2",role="voter"}', values: '_x5 1+0x3 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="leader"}', values: '1+0x14 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="learner"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="unstarted"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="voter"}', values: '2+0x4 1+0x3 2+0x5 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="leader"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="learner"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="unstarted"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="voter"}', values: '0+0x4 1+0x3 0+0x5 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="leader"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="learner"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="unstarted"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="voter"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="current"}', values: '1+0x14 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="target"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="current"}', values: '1+0x14 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="target"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="current"}', values: '1+0x14 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="target"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",state="latest"}', values: '1+0x14 stale'}
+  - {series: 'openshift_etcd_operator_peer_link_broken{error="no answer from 10.199.0.11 within 3s",job="metrics",member="master-2",peer="master-1"}', values: '_x8 1+0x2 stale'}
+  - {series: 'openshift_etcd_operator_peer_link_broken{error="no answer from 10.199.0.12 within 3s",job="metrics",member="master-1",peer="master-2"}', values: '_x8 1+0x6 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="defragmentation"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="maintenance"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="replacement"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="rollout"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="guard",action="Drain",job="metrics",rule="R21.1"}', values: '_x9 1+0x5 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="guard",action="Drain",job="metrics",rule="R7.2"}', values: '_x5 2+0x3 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="membership",action="RemoveMember",job="metrics",rule="R21.4"}', values: '_x8 1 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="membership",action="RemoveMember",job="metrics",rule="R6.1"}', values: '_x5 1+0x2 stale'}
+  - {series: 'openshift_etcd_operator_refused_actions{about="revision",action="Create",job="metrics",rule="R8.1"}', values: '_x5 1+0x3 stale'}
+  - {series: 'openshift_etcd_operator_replacements_total{job="metrics"}', values: '0+0x14 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="metrics-signer-ca"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="signer-ca"}', values: '1824.9991712 1824.9991712 1824.998649+0x12 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="clusterrolebindings"}', values: '38905+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="clusterroles"}', values: '75316+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="configmaps"}', values: '79038+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '934638+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="etcds.operator.openshift.io"}', values: '219589+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="events"}', values: '117766+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="machines.machine.openshift.io"}', values: '57522+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="nodes"}', values: '112253+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="pods"}', values: '163724+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="secrets"}', values: '31838+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterrolebindings"}', values: '38905+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterroles"}', values: '75316+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="configmaps"}', values: '79038+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '934638+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="etcds.operator.openshift.io"}', values: '219589+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="events"}', values: '117766+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="machines.machine.openshift.io"}', values: '57522+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="nodes"}', values: '112253+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="pods"}', values: '163724+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="secrets"}', values: '31838+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="clusterrolebindings"}', values: '38905+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="clusterroles"}', values: '75316+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="configmaps"}', values: '79038+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '934638+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="etcds.operator.openshift.io"}', values: '219589+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="events"}', values: '117766+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="machines.machine.openshift.io"}', values: '57522+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="nodes"}', values: '112253+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="pods"}', values: '163724+0x14 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="secrets"}', values: '31838+0x14 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-0"}', values: '-192+0x14 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-1"}', values: '-194+0x14 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-2"}', values: '-192+0x14 stale'}
+  - {series: 'process_start_time_seconds{job="metrics"}', values: '-92+0x14 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-0"}', values: '2152+0x3 2153+0x10 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-1"}', values: '2155+0x14 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-2"}', values: '2152+0x7 2153+0x6 stale'}
+  - {series: 'scrape_samples_scraped{job="metrics"}', values: '2114+0x4 2117 2117 2118 2120 2118 2118 2117+0x3 stale'}
+  - {series: 'up{job="etcd",node="master-0"}', values: '1+0x14 stale'}
+  - {series: 'up{job="etcd",node="master-1"}', values: '1+0x14 stale'}
+  - {series: 'up{job="etcd",node="master-2"}', values: '1+0x14 stale'}
+  - {series: 'up{job="metrics"}', values: '1+0x14 stale'}
+  promql_expr_test:
+  - expr: group by (alertname, node) (last_over_time(ALERTS{alertstate="firing",alertname!="etcdMemberCommunicationSlow"}[1d]))
+    eval_time: 2m20s
+    exp_samples:
+    - {labels: '{alertname="etcdPeerLinkBroken",node="master-1"}', value: 1}
+    - {labels: '{alertname="etcdPeerLinkBroken",node="master-2"}', value: 1}
