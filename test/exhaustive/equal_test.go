@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
@@ -63,7 +62,7 @@ func checkEquality[T any](t *testing.T, same func(a, b *T) bool, original T) {
 	changed := original
 	fields := 0
 	// Only the gate can make a Permit.
-	permit, _ := gate.AskNode(facts.NewView(new(factstest.New())), gate.Install, factstest.A.Node())
+	permit, _ := gate.AskNode(facts.NewView(&facts.Snapshot{Topology: facts.SingleReplica, NodeList: facts.True}), gate.Install, "a")
 	var walk func(v reflect.Value, name string)
 	differs := func(name string) {
 		fields++
