@@ -19,18 +19,21 @@ const (
 	// hedgeInterval is how long a request may go unanswered before it is sent once more, up to maxAttempts times.
 	hedgeInterval = 400 * time.Millisecond
 	maxAttempts   = 8
+	// maxRepeats bounds the repeated requests in flight, so that an API server which is only slow is not swamped.
+	maxRepeats = 16
 )
 
-// hedge repeats requests to the API server while a voter is not healthy (rule R10.7). API servers go on sending a share of
-// their requests to a voter that is cut off, where they hang. That is just when the budget must close.
+// hedge repeats requests to the API server while a voter runs and cannot serve (rule R10.7). API servers go on sending it a
+// share of their requests, which hang there. That is just when the budget must close.
 type hedge struct {
-	on atomic.Bool
+	on      atomic.Bool
+	repeats atomic.Int32
 }
 
 // see switches the hedge on or off by the members of a pass.
 func (h *hedge) see(s *facts.Snapshot) {
 	if s.MemberList.Holds() {
-		h.on.Store(slices.ContainsFunc(s.Members, func(m facts.Member) bool { return !m.Learner && m.Health != facts.Healthy }))
+		h.on.Store(slices.ContainsFunc(s.Members, func(m facts.Member) bool { return !m.Learner && m.CannotServe.Holds() }))
 	}
 }
 
@@ -73,7 +76,9 @@ func (t hedgedTransport) RoundTrip(request *http.Request) (*http.Response, error
 	first := make(chan answer)
 	answered, end := context.WithCancel(context.Background())
 	defer end()
-	for attempts := 1; ; attempts++ {
+	repeats := int32(0)
+	defer func() { t.hedge.repeats.Add(-repeats) }()
+	for {
 		ctx, cancel := context.WithCancel(request.Context())
 		attempt := request.Clone(ctx)
 		stop := context.AfterFunc(answered, cancel)
@@ -100,15 +105,16 @@ func (t hedgedTransport) RoundTrip(request *http.Request) (*http.Response, error
 				}
 			}
 		}()
-		var again <-chan time.Time
-		if attempts < maxAttempts {
-			again = time.After(hedgeInterval)
+		for repeat := false; !repeat; {
+			select {
+			case a := <-first:
+				return a.response, a.err
+			case <-time.After(hedgeInterval):
+				repeat = repeats+1 < maxAttempts && t.hedge.repeats.Load() < maxRepeats
+			}
 		}
-		select {
-		case a := <-first:
-			return a.response, a.err
-		case <-again:
-		}
+		repeats++
+		t.hedge.repeats.Add(1)
 	}
 }
 

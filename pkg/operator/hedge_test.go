@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 )
 
@@ -30,32 +31,34 @@ func (s *slowServer) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // R10.7
-func TestRequestsThatHangBesideAnUnhealthyVoterAreSentAgain(t *testing.T) {
+func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 	const timeout, hangs = 10 * time.Second, time.Hour
 	twoHang := []time.Duration{hangs, hangs, 0}
 	for name, test := range map[string]struct {
 		method, query, content string
-		healthy                bool
-		takes                  []time.Duration
-		want                   time.Duration
-		attempts               int32
+		dead                   bool
+		// others is how many repeats of other requests are in flight.
+		others   int32
+		takes    []time.Duration
+		want     time.Duration
+		attempts int32
 	}{
 		"a read":                 {method: "GET", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
 		"an update":              {method: "PUT", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
 		"an apply":               {method: "PATCH", content: "application/apply-patch+yaml", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
 		"the API server is slow": {method: "GET", takes: []time.Duration{time.Second}, want: time.Second, attempts: 3},
 		"all hang":               {method: "GET", takes: []time.Duration{hangs}, want: timeout, attempts: maxAttempts},
-		"all voters are healthy": {method: "GET", healthy: true, takes: twoHang, want: timeout, attempts: 1},
+		"too many are in flight": {method: "GET", others: maxRepeats - 1, takes: twoHang, want: timeout, attempts: 2},
+		"the voter is dead":      {method: "GET", dead: true, takes: twoHang, want: timeout, attempts: 1},
 		"a watch":                {method: "GET", query: "watch=true", takes: twoHang, want: timeout, attempts: 1},
 		"an informer's list":     {method: "GET", query: "limit=500", takes: twoHang, want: timeout, attempts: 1},
 		"a JSON patch":           {method: "PATCH", content: "application/json-patch+json", takes: twoHang, want: timeout, attempts: 1},
 		"a creation":             {method: "POST", takes: twoHang, want: timeout, attempts: 1},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			h, server, s := new(hedge), &slowServer{takes: test.takes}, factstest.New()
-			if !test.healthy {
-				s = factstest.New(factstest.Unhealthy(factstest.C, 0))
-			}
+			h, server, s := new(hedge), &slowServer{takes: test.takes}, factstest.New(factstest.Unhealthy(factstest.C, 0))
+			s.Members[2].CannotServe = facts.Known(!test.dead)
+			h.repeats.Store(test.others)
 			h.see(&s)
 			ctx, cancel := context.WithTimeout(t.Context(), timeout)
 			defer cancel()
@@ -69,6 +72,9 @@ func TestRequestsThatHangBesideAnUnhealthyVoterAreSentAgain(t *testing.T) {
 			synctest.Wait()
 			if took := time.Since(began); took != test.want || server.attempts.Load() != test.attempts || (err != nil) != (took == timeout) {
 				t.Fatalf("%s: got %v after %s and %d attempts", name, err, took, server.attempts.Load())
+			}
+			if got := h.repeats.Load(); got != test.others {
+				t.Errorf("%s: %d repeats are still counted", name, got)
 			}
 			if err == nil {
 				defer response.Body.Close()
