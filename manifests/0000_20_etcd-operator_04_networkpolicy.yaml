@@ -38,6 +38,8 @@ spec:
     # Which certificates members present to each other, and with their metrics.
     - {protocol: TCP, port: 2380}
     - {protocol: TCP, port: 9979}
+    # Which peers the members of the stock operator reach.
+    - {protocol: TCP, port: 9978}
     # What hosts tell of their backups.
     - {protocol: TCP, port: 9980}
   - ports:

@@ -1184,7 +1184,7 @@ var Entries = []Entry{
 		Unblock: repairLink, DegradedAfter: AtOnce},
 	{Reason: PeerLinkUnknown, Rule: R21_2, Group: "The gate",
 		Message: "etcd cannot spare {subject} while it is not known whether {other} reach each other",
-		Unblock: "check that the operator pod can reach ports 2379 and 9980 on these nodes", DegradedAfter: 30 * time.Minute},
+		Unblock: "check that the operator pod can reach ports 2379, 9978 and 9980 on these nodes", DegradedAfter: 30 * time.Minute},
 	{Reason: WaitingForPeerLink, Rule: R21_1, Group: "The gate",
 		Message: "etcd cannot spare {subject} because {other} do not reach each other on port 2380",
 		Unblock: repairLink, DegradedAfter: 30 * time.Minute},

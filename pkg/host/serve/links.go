@@ -22,7 +22,7 @@ const (
 	LinksPath   = "/v1/links"
 	linksFormat = "etcd-host-links/v1"
 
-	peerPort = "2380"
+	peerPort, metricsPort = "2380", "9978"
 	// maxPeers is more than the largest cluster has, with all its learners.
 	maxPeers = 32
 	// peerTimeout lets a connection lose a packet. A host answers within hostTimeout, and the rest of a member's probe
@@ -136,10 +136,15 @@ func askHost(ctx context.Context, from *etcdclient.Member, peers []etcdclient.Me
 
 // askMember fills in the links of a member from etcd's own count, which has no error text.
 func askMember(ctx context.Context, from *etcdclient.Member, config *tls.Config, links []facts.Link) {
-	if firstAddress(from.ClientURLs) == "" {
+	host := firstAddress(from.ClientURLs)
+	if host == "" {
 		return
 	}
 	active, err := etcdclient.ActivePeers(ctx, from.ClientURLs[0], config)
+	if err != nil {
+		// The stock operator's etcd serves only gRPC on its client port.
+		active, err = etcdclient.ActivePeers(ctx, "https://"+net.JoinHostPort(host, metricsPort), config)
+	}
 	if err != nil {
 		return
 	}
