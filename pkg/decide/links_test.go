@@ -96,6 +96,7 @@ func TestTheRestartAtANewAddressIsAnInstall(t *testing.T) {
 		"the leader is last":      {[]world.Edit{old(a), old(c), budgetKeeps(4)}, c.Node(), rollout.MayGoOn, 4},
 		"beside a cordoned node":  {[]world.Edit{old(b), world.Cordoned(c)}, b.Node(), rollout.MustWait, 2},
 		"under a hold":            {[]world.Edit{old(b), world.Held()}, b.Node(), rollout.MustWait, 2},
+		"not if it has rebooted":  {[]world.Edit{old(b), world.Unhealthy(b, 0)}, "", "", 3},
 		"only once":               {[]world.Edit{old(b), tried}, "", "", 2},
 		"a revision comes first":  {[]world.Edit{old(b), func(w *world.World) { w.LatestRevision++ }}, "", "", 4},
 	} {

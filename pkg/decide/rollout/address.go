@@ -12,7 +12,7 @@ func (p *draft) planRestart(d *Decision) {
 	var next *revisionNode
 	for i := range p.nodes {
 		n := &p.nodes[i]
-		if _, m := p.MemberOn(n.Node); m == nil || !m.OldAddress || n.RestartTried || n.Target != 0 || d.Next != "" {
+		if _, m := p.MemberOn(n.Node); m == nil || !runsWithOldAddress(m) || n.RestartTried || n.Target != 0 || d.Next != "" {
 			continue
 		}
 		permit, why := gate.AskNode(p.View, gate.NewAddress, n.Node)
@@ -35,6 +35,12 @@ func (p *draft) planRestart(d *Decision) {
 	if !p.BudgetClosed() {
 		d.Restart.Answer = MayBeNext
 	}
+}
+
+// runsWithOldAddress reports whether a member answers, and advertises an old address. One that is silent may have rebooted
+// already, and publishes its new address once it has its certificates.
+func runsWithOldAddress(m *facts.HostedMember) bool {
+	return m.OldAddress && (m.Health == facts.Healthy || m.CannotServe.Holds())
 }
 
 // RestartWithFiles returns the Permit with which a pod that brings files to a node also restarts an etcd that has an old
