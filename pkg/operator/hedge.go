@@ -33,7 +33,9 @@ type hedge struct {
 // see switches the hedge on or off by the members of a pass.
 func (h *hedge) see(s *facts.Snapshot) {
 	if s.MemberList.Holds() {
-		h.on.Store(slices.ContainsFunc(s.Members, func(m facts.Member) bool { return !m.Learner && m.CannotServe.Holds() }))
+		// A member with a version has answered with its status.
+		hangs := func(m facts.Member) bool { return !m.Learner && m.Health == facts.Unhealthy && m.Version != "" }
+		h.on.Store(slices.ContainsFunc(s.Members, hangs))
 	}
 }
 

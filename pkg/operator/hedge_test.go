@@ -10,7 +10,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 )
 
@@ -57,7 +56,9 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			h, server, s := new(hedge), &slowServer{takes: test.takes}, factstest.New(factstest.Unhealthy(factstest.C, 0))
-			s.Members[2].CannotServe = facts.Known(!test.dead)
+			if s.Members[2].Version = "3.6.0"; test.dead {
+				s.Members[2].Version = ""
+			}
 			h.repeats.Store(test.others)
 			h.see(&s)
 			ctx, cancel := context.WithTimeout(t.Context(), timeout)

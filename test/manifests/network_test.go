@@ -141,6 +141,7 @@ func TestNetworkPoliciesLetThroughWhatTheOperatorNeedsAndNoMore(t *testing.T) {
 		"nothing else is served":                     {in, reach{tcp, serves + 1, monitoring}, false},
 		"etcd serves clients, on its host":           {out, reach{tcp, etcdClients, anywhere}, true},
 		"etcd serves metrics, on its host":           {out, reach{tcp, etcdMetrics, anywhere}, true},
+		"members of the stock operator have links":   {out, reach{tcp, 9978, anywhere}, true},
 		"members present certificates to each other": {out, reach{tcp, etcdPeers, anywhere}, true},
 
 		"the API servers, on their hosts":            {out, reach{tcp, apiServer, anywhere}, true},
