@@ -306,10 +306,14 @@ func TestARecordShowsEachPassAsItWas(t *testing.T) {
 				if rule := fmt.Sprintf(`"Rule":%q,"Reason":%q`, passes[1].Membership.Rule(), passes[1].Membership.Reason); !strings.Contains(record.String(), rule) {
 					t.Errorf("the record does not have %s", rule)
 				}
-				if diff := cmp.Diff(loop.Latest().Decisions, passes[1], cmpopts.EquateComparable(netip.Addr{}), cmpopts.EquateEmpty()); diff != "" {
+				if passes[1].Membership.Permit.Granted() {
+					t.Error("a permit was read from the record; only the gate may make one")
+				}
+				alike := cmp.Options{cmpopts.EquateComparable(netip.Addr{}), cmpopts.EquateEmpty(), cmpopts.IgnoreTypes(gate.Permit{})}
+				if diff := cmp.Diff(loop.Latest().Decisions, passes[1], alike); diff != "" {
 					t.Errorf("it was recorded differently (-was +recorded):\n%s", diff)
 				}
-				if again := decide.About(passes[1].Snapshot); !cmp.Equal(again, passes[1], cmpopts.EquateComparable(netip.Addr{}), cmpopts.EquateEmpty()) {
+				if again := decide.About(passes[1].Snapshot); !cmp.Equal(again, passes[1], alike) {
 					t.Error("what was recorded is not decided the same way")
 				}
 			})
