@@ -21,6 +21,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
