@@ -467,11 +467,18 @@ func (j *judge) sawOtherwise(pass history.Pass) string {
 		if !well(m) || !j.cutOff(m.Name, pass.At-seenBefore, until) {
 			continue
 		}
-		if !slices.ContainsFunc(around, func(f facts.Facts) bool { return f.Member(m.Name).Healthy }) {
+		if !slices.ContainsFunc(around, func(f facts.Facts) bool { return f.Member(m.Name).Healthy || runsUnasked(f, m.Name) }) {
 			return "it found " + m.Name + " healthy, which was cut off"
 		}
 	}
 	return ""
+}
+
+// runsUnasked reports whether a member's etcd runs at a new address. A sample asks it
+// only at the one in the member list, so it says nothing about its health.
+func runsUnasked(f facts.Facts, name string) bool {
+	addresses := f.NodeNamed(name).Addresses
+	return f.Process(name).PID != 0 && len(addresses) > 0 && !slices.Contains(addresses, f.Member(name).Address)
 }
 
 // observedBy is when the pass finished observing. A pass that is stopped
