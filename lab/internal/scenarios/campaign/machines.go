@@ -119,8 +119,6 @@ func (w *walker) destroy() {
 	w.step("destroy: {host: %s}", old.name)
 	w.pause()
 	w.remove(old)
-	// If the operator has died with the host, only a NotReady Node takes the guard out of the budget in time.
-	w.step("wait: {until: 'budget.disruptionsAllowed == 0', within: 90s}")
 	w.step("delete: {object: {apiVersion: v1, kind: Node, name: %s}}", old.name)
 	w.pause()
 	w.create(w.newHost(old))
