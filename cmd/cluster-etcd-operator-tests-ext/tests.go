@@ -18,8 +18,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/openshift/cluster-etcd-operator/internal/backupcmd"
-	"github.com/openshift/cluster-etcd-operator/internal/replacecmd"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/backupcmd"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/replacecmd"
 )
 
 const needsThree = skip("the cluster has fewer than three members")

@@ -7,12 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/command"
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/explain"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/explain"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/preflight"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/version"
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/operator"
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/preflight"
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/render"
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/version"
 	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/waitforceo"
 	controllers "github.com/openshift/cluster-etcd-operator/pkg/operator"
 )

@@ -20,7 +20,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 	"github.com/ulikunitz/xz"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/command"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace/snapshottest"
 )
 

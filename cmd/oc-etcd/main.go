@@ -9,13 +9,13 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/klog/v2"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/command"
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/explain"
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/preflight"
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/version"
-	"github.com/openshift/cluster-etcd-operator/internal/backupcmd"
-	"github.com/openshift/cluster-etcd-operator/internal/holdcmd"
-	"github.com/openshift/cluster-etcd-operator/internal/replacecmd"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/backupcmd"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/explain"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/holdcmd"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/preflight"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/replacecmd"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/version"
 )
 
 func main() {

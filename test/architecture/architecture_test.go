@@ -138,8 +138,8 @@ func TestViolations(t *testing.T) {
 			want: []string{"cmd/cluster-etcd-operator/operator imports " + ourPath("pkg/decide/rollout") + ": only what carries out or explains"},
 		},
 		"explain may not judge in its own way": {
-			p:    Package{Path: "cmd/cluster-etcd-operator/explain", Imports: []string{ourPath("pkg/explain"), ourPath("pkg/observe")}},
-			want: []string{"cmd/cluster-etcd-operator/explain does not import " + ourPath("pkg/decide") + ": explain observes as the operator does"},
+			p:    Package{Path: "cmd/cli/explain", Imports: []string{ourPath("pkg/explain"), ourPath("pkg/observe")}},
+			want: []string{"cmd/cli/explain does not import " + ourPath("pkg/decide") + ": explain observes as the operator does"},
 		},
 		"the starter may import controllers": {
 			p: Package{Path: "pkg/operator", Imports: []string{ourPath("pkg/operator/membership"), ourPath("pkg/operator/guard")}},

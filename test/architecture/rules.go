@@ -98,7 +98,7 @@ var rules = []Rule{
 	{
 		Name:    "explain observes as the operator does",
 		Why:     "facts that were read in another way would make what explain says another opinion than the operator's",
-		Applies: func(p string) bool { return p == "cmd/cluster-etcd-operator/explain" },
+		Applies: func(p string) bool { return p == "cmd/cli/explain" },
 		Faults:  missing("pkg/observe", "pkg/decide", "pkg/explain"),
 	},
 	{
@@ -111,7 +111,7 @@ var rules = []Rule{
 		Name: "controllers are known only to the starter",
 		Why:  "controllers that call each other decide together, and nobody sees where; what they share belongs below them",
 		Applies: func(p string) bool {
-			return under(p, "pkg") && p != "pkg/operator" && !under(p, "cmd/cluster-etcd-operator/command")
+			return under(p, "pkg") && p != "pkg/operator" && !under(p, "cmd/cli/command")
 		},
 		Faults: allImports(func(from, to string) bool {
 			return controller(ours(to)) != "" && controller(ours(to)) != controller(from)

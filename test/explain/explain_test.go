@@ -14,7 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/yaml"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/explain"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather/mustgathertest"
 )
 

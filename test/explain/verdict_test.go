@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/command"
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/explain"
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/preflight"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/explain"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/preflight"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather/mustgathertest"

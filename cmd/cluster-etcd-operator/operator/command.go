@@ -19,7 +19,7 @@ import (
 	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 
-	buildversion "github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/version"
+	buildversion "github.com/openshift/cluster-etcd-operator/cmd/cli/version"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/health"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/lease"

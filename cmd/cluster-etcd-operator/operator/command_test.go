@@ -10,7 +10,7 @@ import (
 	configv1 "github.com/openshift/api/config/v1"
 	"github.com/spf13/cobra"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/command"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 )
 
 func TestWhatCannotBeStartedIsSaid(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/command"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/holdcmd"
 	"github.com/openshift/cluster-etcd-operator/internal/hold"
-	"github.com/openshift/cluster-etcd-operator/internal/holdcmd"
 	"github.com/openshift/cluster-etcd-operator/test/integration/kube"
 )
 

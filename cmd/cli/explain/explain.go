@@ -10,9 +10,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/command"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/htmlreport"
 	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
-	"github.com/openshift/cluster-etcd-operator/internal/htmlreport"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"

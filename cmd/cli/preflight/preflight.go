@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cluster-etcd-operator/command"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
