@@ -24,7 +24,7 @@ const gate = "pkg/decide/gate"
 
 var (
 	// cores decide; vocabulary is what they decide about and in which words.
-	cores      = []string{"pkg/decide/membership", "pkg/decide/hook", "pkg/decide/guard", "pkg/decide/rollout", "pkg/decide/defrag", "pkg/decide/certificates", "pkg/decide/backup", "pkg/decide/restore", "pkg/decide/internal/leader"}
+	cores      = []string{"pkg/decide/membership", "pkg/decide/hook", "pkg/decide/guard", "pkg/decide/rollout", "pkg/decide/defrag", "pkg/decide/certificates", "pkg/decide/backup", "pkg/decide/restore", "pkg/decide/leader"}
 	vocabulary = []string{"pkg/decide/facts", "pkg/decide/reason"}
 	pure       = slices.Concat(cores, vocabulary, []string{gate})
 

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/selection"
 
-	"github.com/openshift/cluster-etcd-operator/internal/replacement"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/replacement"
 )
 
 const (

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
-	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/restoredcas"
 )
 
 // bundlesDirectory has etcd's CA bundles, below etcd-certs and below each etcd-pod-N.

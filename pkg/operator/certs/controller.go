@@ -22,7 +22,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
-	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/restoredcas"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )

@@ -12,7 +12,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/certificates"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
-	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/restoredcas"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 

@@ -15,7 +15,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
-	"github.com/openshift/cluster-etcd-operator/pkg/internal/restoredcas"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/restoredcas"
 )
 
 // backedUp is the API at the time of a backup.

@@ -634,7 +634,7 @@
   rule: R18.5
   about: the operator forgets from which disks it has moved leadership
   changes:
-  - function: pkg/operator/internal/leader.readMoves
+  - function: pkg/operator/leader.readMoves
     begin: return nil, facts.True
   breaks: leadership does not move back
 - scenario: degraded-after-ten-minutes
