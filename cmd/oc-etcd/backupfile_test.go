@@ -21,7 +21,7 @@ import (
 	"github.com/ulikunitz/xz"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
-	"github.com/openshift/cluster-etcd-operator/internal/keyspace/snapshottest"
+	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
 )
 
 const (

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/serializer/protobuf"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/openshift/cluster-etcd-operator/internal/keyspace/snapshottest"
+	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
 )
 
 // BenchmarkRecover has ConfigMaps of 10 KiB: 100 in one namespace, and all others in another. DATABASE_MIB sets the size.

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apiserver/pkg/storage/value/encrypt/secretbox"
 	"sigs.k8s.io/yaml"
 
-	"github.com/openshift/cluster-etcd-operator/internal/keyspace/snapshottest"
+	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
 )
 
 func must(t testing.TB, err error) {

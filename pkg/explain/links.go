@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 // BrokenLink says that one member cannot connect to the peer port of another (rule R21.4).

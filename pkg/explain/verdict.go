@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 var severityLabels = map[diagnosis.Severity]string{

@@ -6,8 +6,8 @@ import (
 
 	operatorv1 "github.com/openshift/api/operator/v1"
 
-	"github.com/openshift/cluster-etcd-operator/internal/hold"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/hold"
 )
 
 // Conditions of the etcd resource.

@@ -32,9 +32,9 @@ import (
 	"k8s.io/client-go/informers"
 	"k8s.io/component-base/metrics/legacyregistry"
 
-	"github.com/openshift/cluster-etcd-operator/internal/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/certs"

@@ -9,7 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/openshift/cluster-etcd-operator/internal/livegather"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 )
 
 const (

@@ -12,8 +12,8 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/htmlreport"
-	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"

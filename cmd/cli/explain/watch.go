@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/openshift/cluster-etcd-operator/internal/hold"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/hold"
 )
 
 // NewHold returns `hold`.

@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 // The chart's geometry, in the units of its viewBox. page.gohtml draws the labels left and right of the plot.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/openshift/cluster-etcd-operator/internal/livegather"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 )
 
 // throughAPIServer checks a running cluster from outside, where etcd's client certificate is not at hand.

@@ -15,9 +15,9 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/openshift/cluster-etcd-operator/internal/livegather"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/replacement"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 )
 
 const (

@@ -31,7 +31,7 @@ func parseClusterAPIMachine(key string, value []byte, self string) (hostObject, 
 	if found == nil || json.Unmarshal(value, &machine) != nil {
 		return hostObject{}, false
 	}
-	// As in internal/clusterapi, which a host's binary cannot import because of its Kubernetes types.
+	// As in pkg/observe/clusterapi, which a host's binary cannot import because of its Kubernetes types.
 	isMaster := slices.ContainsFunc([]string{
 		"node-role.kubernetes.io/master", "node-role.kubernetes.io/arbiter", "node-role.kubernetes.io/control-plane",
 		"cluster.x-k8s.io/control-plane",

@@ -13,9 +13,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
 
-	"github.com/openshift/cluster-etcd-operator/internal/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 )
 
 // cacheClusterAPI adds the cache of Cluster API Machines. It holds those of workers too, because any of several labels

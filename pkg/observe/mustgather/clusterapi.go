@@ -5,8 +5,8 @@ import (
 
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 
-	"github.com/openshift/cluster-etcd-operator/internal/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 )
 
 // clusterAPI returns the Machines of Cluster API. A gather without them is of a cluster that has none, unless one of

@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/openshift/cluster-etcd-operator/internal/etcdlog"
 	"github.com/openshift/cluster-etcd-operator/internal/unpack"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/etcdlog"
 )
 
 // The limits of what is read, besides those of package unpack. docs/explain.md states them.

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
-	"github.com/openshift/cluster-etcd-operator/internal/etcdctl"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/etcdctl"
 )
 
 // etcd copies the files of etcd_info into the evidence, and turns them into one reading. For the reading, only whole files

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/openshift/cluster-etcd-operator/internal/etcdctl"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/etcdctl"
 )
 
 // locked has a folder that nobody can list. Permissions would not stop a test that runs as root.

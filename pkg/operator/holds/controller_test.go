@@ -12,9 +12,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/clock"
 
-	"github.com/openshift/cluster-etcd-operator/internal/hold"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/hold"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass/passtest"
 )

@@ -9,9 +9,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/openshift/cluster-etcd-operator/internal/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 )
 
 func ofClusterAPI(machine *machinev1beta1.Machine) bool {

@@ -17,9 +17,9 @@ import (
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 
-	"github.com/openshift/cluster-etcd-operator/internal/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 )
 
 // maxAge is how old a pass may be when something is written that rests on it (rule R10.2).

@@ -29,11 +29,11 @@ import (
 	testclock "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/yaml"
 
-	"github.com/openshift/cluster-etcd-operator/internal/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"

@@ -13,7 +13,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/holdcmd"
-	"github.com/openshift/cluster-etcd-operator/internal/hold"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/hold"
 	"github.com/openshift/cluster-etcd-operator/test/integration/kube"
 )
 

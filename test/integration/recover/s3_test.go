@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/openshift/cluster-etcd-operator/internal/keyspace/snapshottest"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/test/integration/s3"
+	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
 )
 
 func TestACopyInABucketIsReadLikeADirectory(t *testing.T) {

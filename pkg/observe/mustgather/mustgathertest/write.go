@@ -15,8 +15,8 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/openshift/cluster-etcd-operator/internal/hold"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/hold"
 )
 
 // Image is the sub-folder that holds the gathering, as `oc adm must-gather` makes one for each image.

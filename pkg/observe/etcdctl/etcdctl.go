@@ -12,7 +12,7 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
-	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 // ErrEmpty is what a command leaves behind that failed with its standard error elsewhere.

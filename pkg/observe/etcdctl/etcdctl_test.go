@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 const (

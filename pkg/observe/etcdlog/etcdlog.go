@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/openshift/cluster-etcd-operator/internal/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 // events lists how each message begins, and the field that has its duration. A closing quote makes the match exact.
