@@ -78,7 +78,7 @@ test-unit: ## Run unit tests, import rules and the exhaustive enumeration of sma
 # What these tests look at is outside of what the test cache knows.
 .PHONY: test-integration
 test-integration: lab-parts s3-server ## Run clients and controllers against real etcd processes and a real API server
-	$(GO) test -count=1 -p 1 -parallel 4 -timeout 20m ./test/integration/...
+	$(GO) test -tags integration -count=1 -p 1 -parallel 4 -timeout 20m ./test/integration/...
 
 .PHONY: s3-server
 s3-server: ## Install the S3 server of the tests into bin/s3, if micromamba is there
@@ -86,16 +86,16 @@ s3-server: ## Install the S3 server of the tests into bin/s3, if micromamba is t
 
 .PHONY: test-power-cuts
 test-power-cuts: lab-parts ## Kill a restore, and cut its power, before each change on the disk (minutes; as root)
-	POWER_CUTS=1 $(GO) test -count=1 -v -timeout 30m -run BeforeEachChange ./test/integration/etcd
+	POWER_CUTS=1 $(GO) test -tags integration -count=1 -v -timeout 30m -run BeforeEachChange ./test/integration/etcd
 
 .PHONY: test-bit-flips
 test-bit-flips: lab-parts ## Flip 200 random bits of a member's database and WAL, one at a time (20 minutes)
-	BIT_FLIPS=200 $(GO) test -count=1 -v -timeout 90m -run FlippedBit ./test/integration/etcd
+	BIT_FLIPS=200 $(GO) test -tags integration -count=1 -v -timeout 90m -run FlippedBit ./test/integration/etcd
 
 .PHONY: test-next-etcd
 test-next-etcd: lab-parts ## Run the tests with real etcd processes against version NEXT_ETCD
 	bin/etcdlab build --etcd-version $(NEXT_ETCD)
-	TEST_ETCD_DIR=etcd-$(NEXT_ETCD) $(GO) test -count=1 -parallel 4 -timeout 30m ./test/integration/etcd
+	TEST_ETCD_DIR=etcd-$(NEXT_ETCD) $(GO) test -tags integration -count=1 -parallel 4 -timeout 30m ./test/integration/etcd
 
 .PHONY: test-race
 test-race: ## Run the unit tests under the race detector
