@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/openshift/cluster-etcd-operator/internal/backuplist"
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
@@ -62,14 +62,14 @@ func listBackupsCommand() *cobra.Command {
 				return err
 			}
 			c.Node = nodeOf(c.TLS)
-			var copies backuplist.List
+			var copies backupfile.List
 			if bucket {
 				var err error
 				if copies, err = backup.ListOffsite(command.Context(), c); err != nil {
 					copies.Problems = []string{c.Node + " cannot list the off-site copies: " + err.Error()}
 				}
 			}
-			list := backuplist.Merge(backup.List(c, backups), copies)
+			list := backupfile.Merge(backup.List(c, backups), copies)
 			if asJSON {
 				return json.NewEncoder(os.Stdout).Encode(list)
 			}

@@ -5,4 +5,5 @@
 //	open.go    finds the files of a backup
 //	unpack.go  removes encryption and compression
 //	check.go   checks the hashes, and reads the encryption keys
+//	list.go    the list of backups that commands print
 package backupfile

@@ -14,8 +14,6 @@ import (
 	"unicode"
 
 	"github.com/minio/minio-go/v7"
-
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 var errAltered = errors.New("the object that was read back differs from the upload")
@@ -36,31 +34,46 @@ func responseOf(err error) minio.ErrorResponse {
 	return response
 }
 
-// Cause returns the Reason for an error of this package.
-func Cause(err error) reason.Reason {
+// Failure is a kind of error that has a remedy of its own.
+type Failure int
+
+// The failures. UploadFailed is any other.
+const (
+	UploadFailed Failure = iota
+	SettingsInvalid
+	CertificateUntrusted
+	StoreFull
+	AccessDenied
+	CopyAltered
+	StoreUnreachable
+	StoreSlow
+)
+
+// Cause classifies an error of this package.
+func Cause(err error) Failure {
 	_, badSetting := errors.AsType[settingError](err)
 	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
 	_, noAnswer := errors.AsType[*url.Error](err)
 	operation, _ := errors.AsType[*net.OpError](err)
 	switch r := responseOf(err); {
 	case badSetting, slices.Contains(wrongCodes, r.Code), r.StatusCode/100 == 3:
-		return reason.OffsiteSettingsInvalid
+		return SettingsInvalid
 	case untrusted:
-		return reason.OffsiteCertificateUntrusted
+		return CertificateUntrusted
 	case slices.Contains(fullCodes, r.Code), r.StatusCode == http.StatusInsufficientStorage:
-		return reason.OffsiteStoreFull
+		return StoreFull
 	case r.StatusCode == http.StatusForbidden, r.StatusCode == http.StatusUnauthorized:
-		return reason.OffsiteAccessDenied
+		return AccessDenied
 	case errors.Is(err, errAltered), slices.Contains(digestCodes, r.Code):
-		return reason.OffsiteCopyAltered
+		return CopyAltered
 	case operation != nil && (operation.Op == "dial" || operation.Op == "proxyconnect"):
-		return reason.OffsiteStoreUnreachable
+		return StoreUnreachable
 	case slices.Contains(slowCodes, r.Code), errors.Is(err, os.ErrDeadlineExceeded), errors.Is(err, context.DeadlineExceeded):
-		return reason.OffsiteStoreSlow
+		return StoreSlow
 	case noAnswer, r.StatusCode == http.StatusBadGateway, r.StatusCode == http.StatusGatewayTimeout:
-		return reason.OffsiteStoreUnreachable
+		return StoreUnreachable
 	}
-	return reason.OffsiteUploadFailed
+	return UploadFailed
 }
 
 // safeError is an error whose text is fit for logs, conditions and terminals.

@@ -4,7 +4,7 @@
 //	settings.go  the keys of the etcd-offsite Secret, read from a directory
 //	archive.go   the format of a copy, and its signature
 //	store.go     the S3 client: proxy, CAs, timeouts and resumed downloads
-//	cause.go     the Reason for an error, and its text without credentials
+//	cause.go     the kind of an error, and its text without credentials
 //	upload.go    uploads one copy an hour, reads it back, and leaves a receipt for the other hosts
 //	list.go      finds the copies in a bucket
 //	fetch.go     downloads, decrypts and verifies a copy

@@ -14,8 +14,6 @@ import (
 	"filippo.io/age"
 	"github.com/spf13/pflag"
 	"golang.org/x/text/encoding/unicode"
-
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 func must[T any](value T, err error) T {
@@ -86,7 +84,7 @@ func TestAWrongSettingIsNamedAndNotQuoted(t *testing.T) {
 			if err == nil {
 				_, err = store.Upload(t.Context(), Backup{})
 			}
-			if Cause(err) != reason.OffsiteSettingsInvalid || !strings.Contains(err.Error(), "key "+key+" ") ||
+			if Cause(err) != SettingsInvalid || !strings.Contains(err.Error(), "key "+key+" ") ||
 				strings.Contains(err.Error(), "hunter2") || strings.Contains(err.Error(), identity.String()) {
 				t.Errorf("%s = %q: %v", key, value, err)
 			}

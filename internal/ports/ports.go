@@ -1,4 +1,3 @@
-// Package ports reserves loopback ports for servers that run as child processes on Linux.
 package ports
 
 import (

@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/openshift/cluster-etcd-operator/internal/backuplist"
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 )
 
 // listTimeout includes the host's requests to the bucket.
@@ -56,10 +56,10 @@ has proved them. It needs permission to exec into pods in openshift-etcd. Backup
 }
 
 // list asks all hosts at once. Each also lists the bucket, so that one host which reaches it is enough.
-func list(ctx context.Context, hosts []host) backuplist.List {
+func list(ctx context.Context, hosts []host) backupfile.List {
 	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
-	lists := make([]backuplist.List, len(hosts))
+	lists := make([]backupfile.List, len(hosts))
 	var asking sync.WaitGroup
 	for i, h := range hosts {
 		asking.Go(func() {
@@ -68,15 +68,15 @@ func list(ctx context.Context, hosts []host) backuplist.List {
 			if err == nil {
 				err = json.Unmarshal(stdout.Bytes(), &lists[i])
 			}
-			if err == nil && lists[i].Format != backuplist.Format {
+			if err == nil && lists[i].Format != backupfile.ListFormat {
 				err = fmt.Errorf("it answers in the format %q; use a newer plugin", lists[i].Format)
 			}
 			if err != nil {
 				cause := slices.DeleteFunc([]string{err.Error(), strings.TrimSpace(stderr.String())}, func(s string) bool { return s == "" })
-				lists[i] = backuplist.List{Problems: []string{"the backups of " + h.node + " are unknown: " + strings.Join(cause, ": ")}}
+				lists[i] = backupfile.List{Problems: []string{"the backups of " + h.node + " are unknown: " + strings.Join(cause, ": ")}}
 			}
 		})
 	}
 	asking.Wait()
-	return backuplist.Merge(lists...)
+	return backupfile.Merge(lists...)
 }

@@ -7,18 +7,18 @@ import (
 	"strings"
 	"time"
 
-	"github.com/openshift/cluster-etcd-operator/internal/backuplist"
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 )
 
 // List returns the backups in the subdirectories of the hourly backups' directory. It reads only their manifests.
-func List(c Config, folder string) backuplist.List {
-	var l backuplist.List
+func List(c Config, folder string) backupfile.List {
+	var l backupfile.List
 	trial := readStatus(c.statusFolder(folder)).Trial
 	for _, name := range append(trial.Earlier, trial.Proved) {
 		if made, err := time.Parse(nameLayout, name); err == nil {
-			l.Proved = append(l.Proved, backuplist.ID{Node: c.Node, Time: made})
+			l.Proved = append(l.Proved, backupfile.ID{Node: c.Node, Time: made})
 		}
 	}
 	hourly, err := ours(folder)
@@ -27,9 +27,9 @@ func List(c Config, folder string) backuplist.List {
 	}
 	kinds := map[string]string{}
 	for _, b := range hourly {
-		kinds[b.Manifest.Name] = backuplist.Hourly
+		kinds[b.Manifest.Name] = backupfile.Hourly
 	}
-	kinds[decide.BeforeUpgrade(list(hourly, "")).Name] = backuplist.BeforeUpgrade
+	kinds[decide.BeforeUpgrade(list(hourly, "")).Name] = backupfile.BeforeUpgrade
 	// Those of a schedule are one level deeper.
 	for _, directory := range append(namesIn(folder, "[^.]*"), namesIn(folder, "[^.]*/[^.]*")...) {
 		found, err := Find(filepath.Join(folder, directory))
@@ -47,8 +47,8 @@ func List(c Config, folder string) backuplist.List {
 	return l
 }
 
-func (b Backup) listed() backuplist.Backup {
-	entry := backuplist.Backup{Kind: backuplist.Requested, Location: b.Folder, Stale: strings.Contains(b.Snapshot, doubtful)}
+func (b Backup) listed() backupfile.Entry {
+	entry := backupfile.Entry{Kind: backupfile.Requested, Location: b.Folder, Stale: strings.Contains(b.Snapshot, doubtful)}
 	if b.Manifest != nil {
 		entry.Time, entry.Bytes = b.Manifest.Time, b.bytes()
 	} else if info, err := os.Stat(filepath.Join(b.Folder, b.Snapshot)); err == nil {
@@ -58,7 +58,7 @@ func (b Backup) listed() backuplist.Backup {
 }
 
 // ListOffsite returns the copies in the bucket; none if copies are switched off.
-func ListOffsite(ctx context.Context, c Config) (l backuplist.List, err error) {
+func ListOffsite(ctx context.Context, c Config) (l backupfile.List, err error) {
 	settings, err := c.offsiteSettings()
 	if settings == nil {
 		return l, err
@@ -72,8 +72,8 @@ func ListOffsite(ctx context.Context, c Config) (l backuplist.List, err error) {
 	store.IdleTimeout = 10 * time.Second
 	copies, err := store.List(ctx, c.Now())
 	for _, c := range copies {
-		id := backuplist.ID{Node: c.Node, Time: c.Time}
-		l.Backups = append(l.Backups, backuplist.Backup{ID: id, Kind: backuplist.Offsite, Location: c.URL, Bytes: c.Bytes})
+		id := backupfile.ID{Node: c.Node, Time: c.Time}
+		l.Backups = append(l.Backups, backupfile.Entry{ID: id, Kind: backupfile.Offsite, Location: c.URL, Bytes: c.Bytes})
 	}
 	return l, err
 }

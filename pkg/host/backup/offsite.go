@@ -140,9 +140,23 @@ func (u *uploader) report(ctx context.Context, made offsite.Copy, failure error)
 			s.Offsite = Offsite{Newest: made, Outcome: say(reason.Finding{Reason: reason.OffsiteCopyCurrent, Subject: made.URL}, nil)}
 			return
 		}
-		s.Offsite.Outcome = say(reason.Finding{Reason: offsite.Cause(failure), Other: failure.Error()}, nil)
+		s.Offsite.Outcome = say(reason.Finding{Reason: OffsiteReason(failure), Other: failure.Error()}, nil)
 		u.logger().Warn(s.Offsite.Message, "reason", s.Offsite.Reason, "remedy", s.Offsite.Remedy)
 	})
+}
+
+// OffsiteReason returns the Reason for an error of a store.
+func OffsiteReason(err error) reason.Reason {
+	return [...]reason.Reason{
+		offsite.SettingsInvalid:      reason.OffsiteSettingsInvalid,
+		offsite.CertificateUntrusted: reason.OffsiteCertificateUntrusted,
+		offsite.StoreFull:            reason.OffsiteStoreFull,
+		offsite.AccessDenied:         reason.OffsiteAccessDenied,
+		offsite.CopyAltered:          reason.OffsiteCopyAltered,
+		offsite.StoreUnreachable:     reason.OffsiteStoreUnreachable,
+		offsite.StoreSlow:            reason.OffsiteStoreSlow,
+		offsite.UploadFailed:         reason.OffsiteUploadFailed,
+	}[offsite.Cause(err)]
 }
 
 // metrics has no series while copies are switched off.

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/openshift/cluster-etcd-operator/internal/backuplist"
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
@@ -123,7 +123,7 @@ func TestTheListSaysWhichBackupsATestRestoreHasProved(t *testing.T) {
 		})
 	}
 	var got []string
-	l := backuplist.Merge(List(h.Config, h.folder))
+	l := backupfile.Merge(List(h.Config, h.folder))
 	for _, b := range l.Backups {
 		got = append(got, filepath.Base(b.Location)+" "+b.Kind+map[bool]string{true: " proved"}[b.Proved])
 	}

@@ -20,6 +20,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 )
 
 var noon = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
@@ -182,8 +183,8 @@ func TestFaultsOfTheStoreAreOvercomeOrNamed(t *testing.T) {
 			w.inject(c.times, c.on, c.fault)
 			b := backupAt(noon, "a", 200<<10)
 			made, err := w.tryUpload(b)
-			if c.want == overcome && err != nil || c.want != overcome && (err == nil || offsite.Cause(err) != c.want) {
-				t.Fatalf("got %s: %v; want %q", offsite.Cause(err), err, c.want)
+			if c.want == overcome && err != nil || c.want != overcome && (err == nil || backup.OffsiteReason(err) != c.want) {
+				t.Fatalf("got %s: %v; want %q", backup.OffsiteReason(err), err, c.want)
 			}
 			if err != nil {
 				// No receipt may keep the next host from uploading.
@@ -220,7 +221,7 @@ func TestNoErrorQuotesACredential(t *testing.T) {
 	w.inject(0, nil, nil)
 	for _, key := range []string{offsite.SecretAccessKey, offsite.AccessKeyID} {
 		w.settings[key] = "a-wrong-value"
-		if _, err := w.tryUpload(backupAt(noon, "a", 100)); offsite.Cause(err) != reason.OffsiteAccessDenied || strings.Contains(err.Error(), "a-wrong-value") {
+		if _, err := w.tryUpload(backupAt(noon, "a", 100)); backup.OffsiteReason(err) != reason.OffsiteAccessDenied || strings.Contains(err.Error(), "a-wrong-value") {
 			t.Errorf("with a wrong %s: %v", key, err)
 		}
 	}
@@ -230,8 +231,8 @@ func TestAStoreThatIsGone(t *testing.T) {
 	w := newWorld(t)
 	// This test holds the port on 127.0.0.1. A port that it had closed could go to the server of another test.
 	w.settings[offsite.Endpoint] = strings.Replace(w.settings[offsite.Endpoint], "127.0.0.1", "127.0.0.2", 1)
-	if _, err := w.tryUpload(backupAt(noon, "a", 100)); offsite.Cause(err) != reason.OffsiteStoreUnreachable {
-		t.Errorf("got %s: %v", offsite.Cause(err), err)
+	if _, err := w.tryUpload(backupAt(noon, "a", 100)); backup.OffsiteReason(err) != reason.OffsiteStoreUnreachable {
+		t.Errorf("got %s: %v", backup.OffsiteReason(err), err)
 	}
 }
 
@@ -263,8 +264,8 @@ func TestTheClustersProxyAndCAsAreObeyed(t *testing.T) {
 	defer proxy.Close()
 	w.settings[offsite.Endpoint] = "s3.example.com"
 	w.settings[offsite.HTTPSProxy] = "http://user:proxy-password@" + proxy.Listener.Addr().String()
-	if _, err := w.tryUpload(backupAt(noon, "a", 100)); offsite.Cause(err) != reason.OffsiteCertificateUntrusted {
-		t.Errorf("without the CA: %s: %v", offsite.Cause(err), err)
+	if _, err := w.tryUpload(backupAt(noon, "a", 100)); backup.OffsiteReason(err) != reason.OffsiteCertificateUntrusted {
+		t.Errorf("without the CA: %s: %v", backup.OffsiteReason(err), err)
 	}
 	for i, key := range []string{offsite.CA, offsite.TrustedCAs} {
 		w.settings[key] = string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: store.Certificate().Raw}))
@@ -275,7 +276,7 @@ func TestTheClustersProxyAndCAsAreObeyed(t *testing.T) {
 		delete(w.settings, key)
 	}
 	w.settings[offsite.HTTPSProxy] = "http://user:wrong-password@" + proxy.Listener.Addr().String()
-	if _, err := w.tryUpload(backupAt(noon, "a", 100)); offsite.Cause(err) != reason.OffsiteStoreUnreachable || strings.Contains(err.Error(), "wrong-password") {
+	if _, err := w.tryUpload(backupAt(noon, "a", 100)); backup.OffsiteReason(err) != reason.OffsiteStoreUnreachable || strings.Contains(err.Error(), "wrong-password") {
 		t.Errorf("with a wrong password for the proxy: %v", err)
 	}
 }

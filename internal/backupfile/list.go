@@ -1,4 +1,4 @@
-package backuplist
+package backupfile
 
 import (
 	"cmp"
@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// Format is the version of a List in JSON.
-const Format = "etcd-backup-list/v1"
+// ListFormat is the version of a List in JSON.
+const ListFormat = "etcd-backup-list/v1"
 
 // The kinds of backups.
 const (
@@ -23,10 +23,10 @@ const (
 	Offsite       = "off-site"
 )
 
-// List has the backups of one host or of several.
+// List is what `etcd-member list-backups` prints for one host, and `oc etcd backups` merges for all.
 type List struct {
-	Format  string   `json:"format"`
-	Backups []Backup `json:"backups"`
+	Format  string  `json:"format"`
+	Backups []Entry `json:"backups"`
 	// Proved are the hourly backups that have passed a test restore, including those that were deleted since.
 	Proved []ID `json:"proved,omitempty"`
 	// Problems say what is missing from the list.
@@ -39,8 +39,8 @@ type ID struct {
 	Time time.Time `json:"time"`
 }
 
-// Backup is a backup on a host, or a copy in the bucket.
-type Backup struct {
+// Entry is a backup on a host, or a copy in the bucket.
+type Entry struct {
 	ID
 	Kind string `json:"kind"`
 	// Location is a directory on the node, or an s3:// URL.
@@ -53,7 +53,7 @@ type Backup struct {
 
 // Merge returns one list, from new to old, with each copy once and Proved set.
 func Merge(lists ...List) List {
-	all := List{Format: Format, Backups: []Backup{}}
+	all := List{Format: ListFormat, Backups: []Entry{}}
 	for _, l := range lists {
 		all.Backups = append(all.Backups, l.Backups...)
 		all.Proved = append(all.Proved, l.Proved...)
@@ -63,11 +63,11 @@ func Merge(lists ...List) List {
 		b := &all.Backups[i]
 		b.Proved = b.Kind != Requested && slices.ContainsFunc(all.Proved, func(id ID) bool { return id.Node == b.Node && id.Time.Equal(b.Time) })
 	}
-	order := func(a, b Backup) int {
+	order := func(a, b Entry) int {
 		return cmp.Or(b.Time.Compare(a.Time), cmp.Compare(a.Node, b.Node), cmp.Compare(a.Location, b.Location))
 	}
 	slices.SortFunc(all.Backups, order)
-	all.Backups = slices.CompactFunc(all.Backups, func(a, b Backup) bool { return order(a, b) == 0 })
+	all.Backups = slices.CompactFunc(all.Backups, func(a, b Entry) bool { return order(a, b) == 0 })
 	return all
 }
 
@@ -84,7 +84,7 @@ func (l List) Print(to io.Writer, now time.Time) error {
 			proved = "passed"
 		}
 		fmt.Fprintf(table, "%s\t%.1f MiB\t%s\t%s\t%s\t%s\n",
-			age(now.Sub(b.Time)), float64(b.Bytes)/(1<<20), escape(b.Node), escape(kind), proved, escape(b.Location))
+			ago(now.Sub(b.Time)), float64(b.Bytes)/(1<<20), escape(b.Node), escape(kind), proved, escape(b.Location))
 	}
 	for _, problem := range l.Problems {
 		fmt.Fprintln(table, "WARNING:", escape(problem))
@@ -92,7 +92,7 @@ func (l List) Print(to io.Writer, now time.Time) error {
 	return table.Flush()
 }
 
-func age(d time.Duration) string {
+func ago(d time.Duration) string {
 	switch minutes := int(d / time.Minute); {
 	case minutes < 0:
 		return "future"
