@@ -3,5 +3,5 @@
 // them, and the arithmetic of the checks, are written here a second time.
 //
 // Every state must keep the invariants of docs/invariants.md, and from every state with quorum there must be a way to a
-// healthy cluster. docs/testing.md says what is assumed and how to read a trace.
+// healthy cluster. docs/dev/testing.md says what is assumed and how to read a trace.
 package model

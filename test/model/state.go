@@ -64,7 +64,7 @@ type slot struct {
 
 	// down is how long the operator has observed the member unhealthy or unclaimed.
 	down duration
-	// fresh: the voter failed within the last probe period; see docs/testing.md.
+	// fresh: the voter failed within the last probe period; see docs/dev/testing.md.
 	fresh bool
 }
 

@@ -62,7 +62,7 @@ func newRun() *cobra.Command {
 		Long: `Play scenarios, each on a new lab, and judge what happened.
 
 A SCENARIO is the name of one that comes with the lab (see ` + "`etcdlab list`" + `) or a
-YAML file; docs/lab.md describes the format. The seed decides victims, delays,
+YAML file; docs/dev/lab.md describes the format. The seed decides victims, delays,
 keys and values; it is printed, and the same one gives the same choices.
 
 A recording of everything that was seen and done, logs, the verdict and a report

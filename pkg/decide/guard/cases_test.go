@@ -20,7 +20,7 @@ const (
 
 var cases = slices.Concat(scalingCases, formulaCases, podCases, unknownCases, mutantCases)
 
-// scalingCases are the rows of docs/cases.md; the id of the row is in the name.
+// scalingCases are the rows of docs/dev/cases.md; the id of the row is in the name.
 var scalingCases = []testCase{
 	{
 		name:  "G1 guards of members that are gone are deleted, so that two drains do not wait for each other",

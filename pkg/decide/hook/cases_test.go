@@ -19,7 +19,7 @@ const (
 
 var cases = slices.Concat(scalingCases, ruleCases, hostingCases, warningCases, unknownCases)
 
-// scalingCases are the rows of docs/cases.md; the id of the row is in the name.
+// scalingCases are the rows of docs/dev/cases.md; the id of the row is in the name.
 var scalingCases = []testCase{
 	{
 		name:  "S1 a deleting machine keeps the hook while its voter waits for a replacement",

@@ -15,7 +15,7 @@ const (
 	remove, promote, add, wait = membership.RemoveMember, membership.PromoteLearner, membership.AddLearner, membership.Wait
 )
 
-// scalingCases are the rows of docs/cases.md; the id of the row is in the name.
+// scalingCases are the rows of docs/dev/cases.md; the id of the row is in the name.
 var scalingCases = []testCase{
 	{
 		name:    "S1 a deleting machine keeps its voter while there is no replacement",

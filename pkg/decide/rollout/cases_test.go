@@ -13,7 +13,7 @@ const a, b, c, d, e = world.A, world.B, world.C, world.D, world.E
 
 var cases = slices.Concat(scalingCases, createCases, installCases, flightCases, operandCases, bootstrapCases, survivorCases, orderCases, budgetCases, topologyCases, stableCases, lostCases, unknownCases, mutantCases)
 
-// scalingCases are the rows of docs/cases.md; the id of the row is in the name.
+// scalingCases are the rows of docs/dev/cases.md; the id of the row is in the name.
 var scalingCases = []testCase{
 	{
 		name:   "S4 no pod restarts while two of five voters are dead",

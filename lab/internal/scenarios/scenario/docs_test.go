@@ -10,7 +10,7 @@ import (
 
 func document(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile("../../../../docs/lab.md")
+	text, err := os.ReadFile("../../../../docs/dev/lab.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -22,7 +22,7 @@ func TestTheExampleInTheDocumentIsAScenario(t *testing.T) {
 	if example == nil {
 		t.Fatal("there is no example")
 	}
-	s, err := Parse("docs/lab.md", []byte(example[1]), 1)
+	s, err := Parse("docs/dev/lab.md", []byte(example[1]), 1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +35,7 @@ func TestTheDocumentNamesEveryStepAndFunction(t *testing.T) {
 	text := document(t)
 	has := func(what, name string) {
 		if !strings.Contains(text, "`"+name) && !strings.Contains(text, " "+name+" ") && !strings.Contains(text, name+"`") && !strings.Contains(text, name+": ") {
-			t.Errorf("docs/lab.md does not name %s %s", what, name)
+			t.Errorf("docs/dev/lab.md does not name %s %s", what, name)
 		}
 	}
 	for kind, make := range kinds {
