@@ -289,6 +289,19 @@ func TestAGuardThatCannotBeMadeDoesNotStopAnother(t *testing.T) {
 	}
 }
 
+func TestAGuardIsOwnedByItsNode(t *testing.T) {
+	x := newBench(t, world.GuardGone(b))
+	x.pass(0, world.GuardGone(b))
+	pod, err := x.kube.CoreV1().Pods(namespace).Get(t.Context(), "etcd-guard-node-b", metav1.GetOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []metav1.OwnerReference{{APIVersion: "v1", Kind: "Node", Name: "node-b", UID: "uid-node-b"}}
+	if diff := cmp.Diff(want, pod.OwnerReferences); diff != "" {
+		t.Errorf("unexpected owners (-want +got):\n%s", diff)
+	}
+}
+
 func TestConditionsSayWhatDrainsWaitFor(t *testing.T) {
 	edits := []world.Edit{world.NewMachine(d), keeping(3)}
 	x := newBench(t, edits...)

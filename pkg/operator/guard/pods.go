@@ -67,6 +67,12 @@ func (c *controller) create(ctx context.Context, verdict guard.Pod, now *pass.Pa
 		return
 	}
 	wanted := c.guards.pod(verdict.Node, address)
+	// A deleted Node never turns NotReady. Its guard must stop counting at once, also if the operator ran on that host.
+	for _, node := range slices.Concat(now.Objects.Nodes.Items, now.Objects.OtherNodes.Items) {
+		if node.Name == wanted.Spec.NodeName && node.UID != "" {
+			wanted.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "Node", Name: node.Name, UID: node.UID}}
+		}
+	}
 	created, err := c.kube.CoreV1().Pods(namespace).Create(ctx, wanted, metav1.CreateOptions{FieldManager: Name})
 	switch {
 	case apierrors.IsAlreadyExists(err):

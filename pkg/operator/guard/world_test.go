@@ -252,7 +252,7 @@ func budgetOf(s *facts.Snapshot) *policyv1.PodDisruptionBudget {
 
 func nodeOfAPI(n *facts.Node) *corev1.Node {
 	node := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: string(n.Name), Labels: map[string]string{"node-role.kubernetes.io/master": ""}},
+		ObjectMeta: metav1.ObjectMeta{Name: string(n.Name), UID: types.UID("uid-" + n.Name), Labels: map[string]string{"node-role.kubernetes.io/master": ""}},
 		Spec:       corev1.NodeSpec{Unschedulable: n.Cordoned},
 	}
 	for _, addr := range n.Addresses {
