@@ -34,6 +34,9 @@ var (
 // fullRound is the number of consecutive walks that take every move between them.
 const fullRound = 20
 
+// outageEvery says how often a walk must begin with a fault that lasts until its alert is due.
+const outageEvery = 3
+
 // moves returns all moves, the longest first.
 func moves() []move {
 	all := []move{
@@ -107,7 +110,7 @@ func dueIn(number int) []move {
 		if i/fullRound%2 == 1 {
 			place = fullRound - 1 - place
 		}
-		if place == (number-1)%fullRound {
+		if place == (number-1)%fullRound || m.name == outageMove && number%outageEvery == 2 {
 			due = append(due, m)
 		}
 	}

@@ -160,7 +160,7 @@ func (s *state) follow(step scenario.Step) string {
 		text := action.Until.Text
 		if strings.Contains(text, "revisions") {
 			delete(s.work, "revision")
-			if slices.ContainsFunc(slices.Collect(maps.Values(s.lost)), func(how string) bool { return !mends(how) && how != "destroy" }) || s.operator != "" {
+			if slices.ContainsFunc(slices.Collect(maps.Values(s.lost)), func(how string) bool { return !returnsByItself(how) && how != "destroy" }) || s.operator != "" {
 				return fmt.Sprintf("the setting cannot reach all: %v, operator %q", s.lost, s.operator)
 			}
 		}
@@ -169,7 +169,7 @@ func (s *state) follow(step scenario.Step) string {
 				return fmt.Sprintf("all cannot become whole: %d Machines, operator %q, %v", len(s.live), s.operator, s.undone)
 			}
 			for host, how := range s.lost {
-				if s.live[host] && !mends(how) {
+				if s.live[host] && !returnsByItself(how) {
 					return host + " is away for ever"
 				}
 			}
@@ -179,7 +179,7 @@ func (s *state) follow(step scenario.Step) string {
 			return strings.Contains(text, fmt.Sprintf("address in node(%q)", host))
 		})
 		for host, how := range s.lost {
-			if mends(how) && strings.HasPrefix(text, fmt.Sprintf("member(%q).healthy", host)) {
+			if returnsByItself(how) && strings.HasPrefix(text, fmt.Sprintf("member(%q).healthy", host)) {
 				delete(s.lost, host)
 			}
 		}
@@ -190,8 +190,8 @@ func (s *state) follow(step scenario.Step) string {
 	return ""
 }
 
-// mends reports whether a member comes back by itself.
-func mends(how string) bool {
+// returnsByItself reports whether a member comes back by itself.
+func returnsByItself(how string) bool {
 	return how == "kill-etcd" || how == "lose-manifest" || how == "new-address"
 }
 
@@ -251,7 +251,7 @@ func TestSomeWalksHaveAFaultThatLastsUntilItsAlertIsDue(t *testing.T) {
 			lasting++
 		}
 	}
-	if lasting < seeds/fullRound {
+	if lasting < seeds/3 {
 		t.Errorf("%d of %d walks have one", lasting, seeds)
 	}
 }
