@@ -22,27 +22,38 @@ func ReachPeer(ctx context.Context, address string, config *tls.Config) error {
 	return get(ctx, "https://"+address+"/raft/probing", config, func(io.Reader) error { return nil })
 }
 
-const activePeers = "etcd_network_active_peers"
+const (
+	activePeers       = "etcd_network_active_peers"
+	disconnectedPeers = "etcd_network_disconnected_peers_total"
+	proberChecks      = "etcd_network_peer_round_trip_time_seconds_count"
+)
 
-// ActivePeers returns the peers to which the member at a client URL counts a working connection. etcd notices a link
-// that drops packets within 5 s. It can miscount after it has joined or received a snapshot, so ReachPeer is the better
-// source (rule R21.2).
-func ActivePeers(ctx context.Context, url string, config *tls.Config) (active map[facts.MemberID]bool, err error) {
-	err = get(ctx, url+"/metrics", config, func(metrics io.Reader) (err error) {
-		active, err = readActivePeers(metrics)
-		return err
-	})
-	return active, err
+// PeerCounts is what a member's metrics say about one peer. ReachPeer is the better source (rule R21.2).
+type PeerCounts struct {
+	// Active stays true for minutes after a link has begun to drop packets, and after the member has joined or received
+	// a snapshot it can stay true for good.
+	Active bool
+	// Disconnects counts how often the peer became inactive, Checks how often etcd looked at its probers for the peer.
+	Disconnects, Checks uint64
 }
 
-// readActivePeers parses only the lines that it needs, of some thousands. A peer that was never active has none.
-func readActivePeers(metrics io.Reader) (map[facts.MemberID]bool, error) {
+// Peers reads the metrics of the member at a client URL.
+func Peers(ctx context.Context, url string, config *tls.Config) (peers map[facts.MemberID]PeerCounts, err error) {
+	err = get(ctx, url+"/metrics", config, func(metrics io.Reader) (err error) {
+		peers, err = readPeers(metrics)
+		return err
+	})
+	return peers, err
+}
+
+// readPeers parses only the lines that it needs, of some thousands. A peer that was never active may have none.
+func readPeers(metrics io.Reader) (map[facts.MemberID]PeerCounts, error) {
 	var wanted strings.Builder
 	isEtcd := false
 	lines := bufio.NewScanner(metrics)
 	for lines.Scan() {
 		isEtcd = isEtcd || strings.HasPrefix(lines.Text(), "etcd_server_has_leader")
-		if strings.HasPrefix(lines.Text(), activePeers+"{") {
+		if name, _, _ := strings.Cut(lines.Text(), "{"); name == activePeers || name == disconnectedPeers || name == proberChecks {
 			wanted.WriteString(lines.Text() + "\n")
 		}
 	}
@@ -54,13 +65,26 @@ func readActivePeers(metrics io.Reader) (map[facts.MemberID]bool, error) {
 	if !isEtcd {
 		return nil, errors.New("the metrics are not those of etcd")
 	}
-	active := map[facts.MemberID]bool{}
-	for _, series := range families[activePeers].GetMetric() {
-		for _, label := range series.GetLabel() {
-			if id, err := strconv.ParseUint(label.GetValue(), 16, 64); err == nil && label.GetName() == "Remote" {
-				active[facts.MemberID(id)] = series.GetUntyped().GetValue() > 0
+	peers := map[facts.MemberID]PeerCounts{}
+	for name, family := range families {
+		for _, series := range family.GetMetric() {
+			for _, label := range series.GetLabel() {
+				id, err := strconv.ParseUint(label.GetValue(), 16, 64)
+				if err != nil || label.GetName() != "Remote" && label.GetName() != "To" {
+					continue
+				}
+				counts := peers[facts.MemberID(id)]
+				switch value := series.GetUntyped().GetValue(); name {
+				case activePeers:
+					counts.Active = value > 0
+				case disconnectedPeers:
+					counts.Disconnects = uint64(value)
+				case proberChecks:
+					counts.Checks = uint64(value)
+				}
+				peers[facts.MemberID(id)] = counts
 			}
 		}
 	}
-	return active, nil
+	return peers, nil
 }

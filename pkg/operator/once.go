@@ -29,7 +29,7 @@ func ObserveOnce(ctx context.Context, config *rest.Config) (observe.Observation,
 	defer etcd.Close()
 	observer := live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
-		Etcd: etcd, AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles),
+		Etcd: etcd, AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles, nil),
 		Clock: clock.RealClock{}, Memory: observe.ElapsedMemory(),
 	})
 	observer.Start(ctx)

@@ -34,6 +34,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/backup"
@@ -127,7 +128,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	observer := live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
 		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: guards.Outdated,
-		AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles),
+		AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles, new(serve.ProberHistory)),
 	})
 	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
 	comparisons := compare.NewMemory(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))

@@ -24,7 +24,7 @@ type Peers struct {
 // PeersOf returns the Peers of a host with a client certificate.
 func PeersOf(certificates etcdclient.TLSFiles, hostFolder string) Peers {
 	return Peers{HostFolder: hostFolder, Links: func(ctx context.Context, members []etcdclient.Member) []facts.Link {
-		return serve.AskLinks(ctx, members, certificates)
+		return serve.AskLinks(ctx, members, certificates, nil)
 	}}
 }
 

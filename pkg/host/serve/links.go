@@ -85,7 +85,7 @@ func (l Links) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // AskLinks returns a Link from each member to each other one, within etcdclient.ProbeTimeout. It asks each member's
 // host, and else the member itself: the stock operator's pods, and those of earlier releases, lack LinksPath.
-func AskLinks(ctx context.Context, members []etcdclient.Member, files etcdclient.TLSFiles) []facts.Link {
+func AskLinks(ctx context.Context, members []etcdclient.Member, files etcdclient.TLSFiles, history *ProberHistory) []facts.Link {
 	ctx, cancel := context.WithTimeout(ctx, etcdclient.ProbeTimeout)
 	defer cancel()
 	config, unreadable := files.Load()
@@ -97,12 +97,12 @@ func AskLinks(ctx context.Context, members []etcdclient.Member, files etcdclient
 		for _, to := range peers {
 			links[i] = append(links[i], facts.Link{From: from.ID, To: to.ID})
 		}
-		if unreadable != nil || len(peers) == 0 {
+		if unreadable != nil {
 			continue
 		}
 		all.Go(func() {
 			if !askHost(ctx, from, peers, config, links[i]) {
-				askMember(ctx, from, config, links[i])
+				askMember(ctx, from, config, history, links[i])
 			}
 		})
 	}
@@ -134,24 +134,19 @@ func askHost(ctx context.Context, from *etcdclient.Member, peers []etcdclient.Me
 	return true
 }
 
-// askMember fills in the links of a member from etcd's own count, which has no error text.
-func askMember(ctx context.Context, from *etcdclient.Member, config *tls.Config, links []facts.Link) {
+// askMember fills in the links of a member from etcd's metrics, which have no error text.
+func askMember(ctx context.Context, from *etcdclient.Member, config *tls.Config, history *ProberHistory, links []facts.Link) {
 	host := firstAddress(from.ClientURLs)
 	if host == "" {
 		return
 	}
-	active, err := etcdclient.ActivePeers(ctx, from.ClientURLs[0], config)
+	peers, err := etcdclient.Peers(ctx, from.ClientURLs[0], config)
 	if err != nil {
 		// The stock operator's etcd serves only gRPC on its client port.
-		active, err = etcdclient.ActivePeers(ctx, "https://"+net.JoinHostPort(host, metricsPort), config)
+		peers, err = etcdclient.Peers(ctx, "https://"+net.JoinHostPort(host, metricsPort), config)
 	}
-	if err != nil {
-		return
-	}
-	for i := range links {
-		if links[i].Reaches = facts.Known(active[links[i].To]); links[i].Reaches.Fails() {
-			links[i].Error = "the peer is inactive; etcd's container log has the cause"
-		}
+	if err == nil {
+		history.judge(from.ID, reading{time.Now(), peers}, links)
 	}
 }
 

@@ -17,10 +17,10 @@ const linkInterval = 10 * time.Second
 // AskLinks returns a Link from each member to each other one. It takes no longer than the probe of a member.
 type AskLinks func(ctx context.Context, members []etcdclient.Member) []facts.Link
 
-// AskLinksWith asks hosts and members with a client certificate.
-func AskLinksWith(files etcdclient.TLSFiles) AskLinks {
+// AskLinksWith asks hosts and members with a client certificate. An observer that looks only once has no history.
+func AskLinksWith(files etcdclient.TLSFiles, history *serve.ProberHistory) AskLinks {
 	return func(ctx context.Context, members []etcdclient.Member) []facts.Link {
-		return serve.AskLinks(ctx, members, files)
+		return serve.AskLinks(ctx, members, files, history)
 	}
 }
 

@@ -41,7 +41,7 @@ func TestLinksAreKnownFromHostsAndFromEtcd(t *testing.T) {
 	const fromEtcd = "the peer is inactive; etcd's container log has the cause"
 	expect := func(what string, broken bool) {
 		c.eventually(t, what, func(*etcdclient.Client) error {
-			links := serve.AskLinks(t.Context(), list.Members, c.TLS())
+			links := serve.AskLinks(t.Context(), list.Members, c.TLS(), nil)
 			for _, l := range links {
 				works := !broken || l.From != cut && l.To != cut
 				if len(links) != 6 || l.Reaches != facts.Known(works) || (l.Error == "") != works || (l.Error == fromEtcd) != (!works && l.To == cut) {
@@ -59,7 +59,7 @@ func TestLinksAreKnownFromHostsAndFromEtcd(t *testing.T) {
 
 	dead := list.Members[1].ID
 	c.Kill(t, dead)
-	for _, l := range serve.AskLinks(t.Context(), list.Members, c.TLS()) {
+	for _, l := range serve.AskLinks(t.Context(), list.Members, c.TLS(), nil) {
 		if l.From == dead && l.Reaches != facts.Unknown {
 			t.Errorf("nobody answers for %+v", l)
 		}

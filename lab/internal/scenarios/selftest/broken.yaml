@@ -800,3 +800,17 @@
   - function: pkg/decide/gate.overridesHold
     begin: if _, m := v.VoterOn(name); m != nil && m.Health == facts.Unhealthy { return true }
   breaks: no node may install
+- scenario: operator-dies-with-a-deleted-node
+  rule: R7.1
+  about: a guard does not belong to its Node
+  changes:
+  - function: pkg/operator/guard.controller.create
+    begin: 'now = &pass.Pass{Decisions: now.Decisions}'
+  breaks: wait until budget.disruptionsAllowed == 0
+- scenario: upgrade-beside-a-broken-link
+  rule: R21.2
+  about: a peer that etcd counts as active is linked
+  changes:
+  - function: pkg/host/serve.proberSucceeds
+    begin: return facts.True
+  breaks: EtcdPeerLinksDegraded
