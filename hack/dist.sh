@@ -35,7 +35,7 @@ metadata:
   name: etcd
 spec:
   version: "$krew_version"
-  shortDescription: Diagnose the etcd of an OpenShift cluster
+  shortDescription: Diagnose and operate the etcd of an OpenShift cluster
   description: |
     Judges the health of etcd in a running OpenShift cluster or in a must-gather,
     and says what to do about each finding.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -14,7 +15,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
-	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 )
 
 const (
@@ -34,11 +36,14 @@ type cluster struct {
 	revision int32
 }
 
+// environment is the cluster that KUBECONFIG names: openshift-tests passes no flags.
+var environment = new(command.Connection)
+
 // connect fails unless the API server answers, so that a wrong kubeconfig costs no wait.
 func connect(log io.Writer) (*cluster, error) {
-	config, err := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(clientcmd.NewDefaultClientConfigLoadingRules(), nil).ClientConfig()
+	config, err := environment.Config()
 	if err != nil {
-		return nil, fmt.Errorf("find the cluster (KUBECONFIG names one): %w", err)
+		return nil, fmt.Errorf("find the cluster (KUBECONFIG names one): %w", errors.Unwrap(err))
 	}
 	kube, err := kubernetes.NewForConfig(config)
 	if err == nil {

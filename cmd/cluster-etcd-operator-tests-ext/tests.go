@@ -28,10 +28,10 @@ var backupDirectory = regexp.MustCompile(`/var/lib/etcd-auto-backup/(backup-[0-9
 
 func takesABackup(ctx context.Context, c *cluster) error {
 	var taken, listed strings.Builder
-	if err := execute(ctx, backupcmd.NewTake(), io.MultiWriter(c.log, &taken)); err != nil {
+	if err := execute(ctx, backupcmd.NewTake(environment), io.MultiWriter(c.log, &taken)); err != nil {
 		return err
 	}
-	if err := execute(ctx, backupcmd.NewList(), io.MultiWriter(c.log, &listed)); err != nil {
+	if err := execute(ctx, backupcmd.NewList(environment), io.MultiWriter(c.log, &listed)); err != nil {
 		return err
 	}
 	if name := backupDirectory.FindStringSubmatch(taken.String()); name == nil || !strings.Contains(listed.String(), name[1]) {
@@ -120,7 +120,7 @@ func replacesAMachine(ctx context.Context, c *cluster) error {
 	if err != nil || !slices.ContainsFunc(machines.Items, func(m machinev1beta1.Machine) bool { return m.Status.NodeRef != nil && m.Status.NodeRef.Name == old }) {
 		return skip("node " + old + " has no Machine in the Machine API")
 	}
-	if err := execute(ctx, replacecmd.New(), c.log, old); err != nil {
+	if err := execute(ctx, replacecmd.New(environment), c.log, old); err != nil {
 		return err
 	}
 	return eventually(ctx, func() error {

@@ -24,11 +24,14 @@ func main() {
 // newRoot returns the command line of a program. Called kubectl-etcd or oc-etcd it is a plugin of these, for people.
 func newRoot(program string) *cobra.Command {
 	root := &cobra.Command{Use: "cluster-etcd-operator", Short: "Run etcd for an OpenShift control plane without losing quorum"}
-	root.AddCommand(explain.NewCommand(), version.NewCommand())
+	// The flags are not on the root, because `operator` has library-go's.
+	connection := new(command.Connection)
+	root.AddCommand(connection.AddFlags(explain.NewCommand(connection)), version.NewCommand())
 	if client, is := strings.CutSuffix(filepath.Base(program), "-etcd"); is {
 		root.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: client + " etcd"}
 		return root
 	}
-	root.AddCommand(operator.NewCommand(), render.NewCommand(), waitforceo.NewCommand(), preflight.NewCommandInPod(controllers.ObserveOnce))
+	root.AddCommand(operator.NewCommand(), render.NewCommand(), waitforceo.NewCommand(),
+		connection.AddFlags(preflight.NewCommandInPod(connection, controllers.ObserveOnce)))
 	return root
 }

@@ -31,18 +31,24 @@ func newRoot(binary string) *cobra.Command {
 		name = "kubectl etcd"
 	}
 	root := &cobra.Command{
-		Use:         "oc-etcd",
-		Short:       "Diagnose the etcd of an OpenShift cluster",
+		Use:   "oc-etcd",
+		Short: "Diagnose and operate the etcd of an OpenShift cluster",
+		Long: `Diagnose and operate the etcd of an OpenShift cluster.
+
+These commands change the cluster: replace creates and deletes control-plane Machines, hold and resume set and remove
+an annotation, and backup writes to a host's disk. The others only read: explain, preflight and backups from the
+cluster, and recover, diff and verify from a backup.`,
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: name},
 	}
-	root.AddCommand(
-		explain.NewCommand(),
-		preflight.NewCommand(),
-		replacecmd.New(),
-		backupcmd.NewList(),
-		backupcmd.NewTake(),
-		holdcmd.NewHold(),
-		holdcmd.NewResume(),
+	connection := new(command.Connection)
+	connection.AddFlags(root).AddCommand(
+		explain.NewCommand(connection),
+		preflight.NewCommand(connection),
+		replacecmd.New(connection),
+		backupcmd.NewList(connection),
+		backupcmd.NewTake(connection),
+		holdcmd.NewHold(connection),
+		holdcmd.NewResume(connection),
 		recoverCommand(),
 		diffCommand(),
 		verifyCommand(),

@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/yaml"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather/mustgathertest"
 )
@@ -85,7 +86,7 @@ func read(t *testing.T, folder, name string) []byte {
 func run(t *testing.T, root, format string) []byte {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
-	c := explain.NewCommand()
+	c := explain.NewCommand(new(command.Connection))
 	c.SetArgs([]string{"--from-dir", root, "-o", format})
 	c.SetOut(&stdout)
 	c.SetErr(&stderr)

@@ -86,7 +86,8 @@ func (g *gather) addConfigMap(name, key, value string) {
 
 func execute(args ...string) (string, int) {
 	root := &cobra.Command{Use: "oc-etcd"}
-	root.AddCommand(explain.NewCommand(), preflight.NewCommand())
+	connection := new(command.Connection)
+	root.AddCommand(explain.NewCommand(connection), preflight.NewCommand(connection))
 	var out bytes.Buffer
 	status := command.Execute(root, args, &out, &out)
 	return out.String(), status

@@ -9,7 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 )
 
 const (
@@ -26,8 +26,8 @@ type host struct {
 }
 
 // findHosts returns the hosts, with the oldest pod first: that is the least likely to be a learner.
-func findHosts(ctx context.Context, kubeconfig string) (hosts []host, err error) {
-	cluster, err := livegather.Connect(kubeconfig)
+func findHosts(ctx context.Context, connection *command.Connection) (hosts []host, err error) {
+	cluster, err := connection.Cluster()
 	if err != nil {
 		return nil, err
 	}

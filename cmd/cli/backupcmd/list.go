@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 )
 
@@ -20,29 +21,29 @@ import (
 const listTimeout = 2 * time.Minute
 
 // NewList returns `backups`.
-func NewList() *cobra.Command {
-	var kubeconfig, output string
-	command := &cobra.Command{
+func NewList(connection *command.Connection) *cobra.Command {
+	var output string
+	c := &cobra.Command{
 		Use:   "backups",
 		Short: "List the backups of all control-plane hosts and of the bucket",
 		Long: `List the backups of all control-plane hosts and of the bucket, with their age and size, and whether a test restore
 has proved them. It needs permission to exec into pods in openshift-etcd. Backups on a volume are not listed.`,
-		Args: func(command *cobra.Command, arguments []string) error {
+		Args: func(c *cobra.Command, arguments []string) error {
 			if output != "text" && output != "json" {
 				return fmt.Errorf("unknown output format %q: it is text or json", output)
 			}
-			return cobra.NoArgs(command, arguments)
+			return cobra.NoArgs(c, arguments)
 		},
-		RunE: func(command *cobra.Command, _ []string) error {
-			hosts, err := findHosts(command.Context(), kubeconfig)
+		RunE: func(c *cobra.Command, _ []string) error {
+			hosts, err := findHosts(c.Context(), connection)
 			if err != nil {
 				return err
 			}
-			all := list(command.Context(), hosts)
+			all := list(c.Context(), hosts)
 			if output == "json" {
-				err = json.NewEncoder(command.OutOrStdout()).Encode(all)
+				err = json.NewEncoder(c.OutOrStdout()).Encode(all)
 			} else {
-				err = all.Print(command.OutOrStdout(), time.Now())
+				err = all.Print(c.OutOrStdout(), time.Now())
 			}
 			if err == nil && len(all.Problems) > 0 {
 				err = errors.New("the list is incomplete")
@@ -50,9 +51,8 @@ has proved them. It needs permission to exec into pods in openshift-etcd. Backup
 			return err
 		},
 	}
-	command.Flags().StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig file of the cluster")
-	command.Flags().StringVarP(&output, "output", "o", "text", "text or json")
-	return command
+	c.Flags().StringVarP(&output, "output", "o", "text", "text or json")
+	return c
 }
 
 // list asks all hosts at once. Each also lists the bucket, so that one host which reaches it is enough.

@@ -9,28 +9,29 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 )
 
 // NewTake returns `backup`.
-func NewTake() *cobra.Command {
-	var kubeconfig, node string
-	command := &cobra.Command{
+func NewTake(connection *command.Connection) *cobra.Command {
+	var node string
+	c := &cobra.Command{
 		Use:   "backup",
 		Short: "Take a backup now, on a control-plane host",
 		Long: `Take a backup now, into a new directory in /var/lib/etcd-auto-backup of one control-plane host. It stays there until
 you delete it. This needs permission to exec into pods in openshift-etcd, and no feature gate.`,
 		Args: cobra.NoArgs,
-		RunE: func(command *cobra.Command, _ []string) error {
-			hosts, err := findHosts(command.Context(), kubeconfig)
+		RunE: func(c *cobra.Command, _ []string) error {
+			hosts, err := findHosts(c.Context(), connection)
 			if err != nil {
 				return err
 			}
-			return take(command.Context(), hosts, node, command.OutOrStdout(), command.ErrOrStderr())
+			return take(c.Context(), hosts, node, c.OutOrStdout(), c.ErrOrStderr())
 		},
 	}
-	command.Flags().StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig file of the cluster")
-	command.Flags().StringVar(&node, "node", "", "node that takes it (default: one whose etcd pod is ready)")
-	return command
+	c.Flags().StringVar(&node, "node", "", "node that takes it (default: one whose etcd pod is ready)")
+	return c
 }
 
 func take(ctx context.Context, hosts []host, node string, stdout, stderr io.Writer) error {

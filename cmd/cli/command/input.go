@@ -9,14 +9,13 @@ import (
 
 // Input says which cluster a subcommand looks at: a gather, or else the running one.
 type Input struct {
-	Gather, Kubeconfig string
+	Gather string
 }
 
-// AddFlags adds --from-dir, its synonym --must-gather, and --kubeconfig.
+// AddFlags adds --from-dir and its synonym --must-gather.
 func (in *Input) AddFlags(c *cobra.Command) {
 	c.Flags().StringVar(&in.Gather, "from-dir", "", "must-gather or output of oc adm inspect, as a directory or an archive")
 	c.Flags().StringVar(&in.Gather, "must-gather", "", "the same as --from-dir")
-	c.Flags().StringVar(&in.Kubeconfig, "kubeconfig", "", "kubeconfig file of the running cluster")
 }
 
 // Validate refuses an empty path. An unset shell variable must not turn a look at a gather into a look at the current cluster.

@@ -32,7 +32,7 @@ const listsAreComplete = "lists in the directory are complete: what is not in th
 var formats = []string{"text", "json", "yaml", "html"}
 
 // NewCommand returns the subcommand `explain`.
-func NewCommand() *cobra.Command {
+func NewCommand(connection *command.Connection) *cobra.Command {
 	var input command.Input
 	var output string
 	var exitCode, watching bool
@@ -52,14 +52,11 @@ cluster that runs the stock operator.`,
 			if err := input.Validate(c); err != nil {
 				return err
 			}
-			if c.Flags().Changed("kubeconfig") && input.Kubeconfig == "" {
-				return errors.New("--kubeconfig is given and empty: name a path, or leave it out")
-			}
 			if !slices.Contains(formats, output) {
 				return fmt.Errorf("unknown output format %q: it is text, json, yaml or html", output)
 			}
-			if input.Gather != "" && input.Kubeconfig != "" {
-				return errors.New("--from-dir contacts no cluster, so it cannot be used with --kubeconfig")
+			if input.Gather != "" && connection.Given != "" {
+				return errors.New("--from-dir contacts no cluster, so it cannot be used with " + connection.Given)
 			}
 			if watching && input.Gather != "" {
 				return errors.New("a directory does not change, so --watch cannot be used with --from-dir")
@@ -71,13 +68,13 @@ cluster that runs the stock operator.`,
 		},
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			if watching {
-				return watchCluster(c.Context(), input.Kubeconfig, output, c.OutOrStdout())
+				return watchCluster(c.Context(), connection, output, c.OutOrStdout())
 			}
 			var document *explain.Explanation
 			if input.Gather != "" {
 				document, err = fromDirectory(input.Gather)
 			} else {
-				document, err = fromCluster(c.Context(), input.Kubeconfig)
+				document, err = fromCluster(c.Context(), connection)
 			}
 			if err != nil {
 				return err

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
+	"github.com/spf13/cobra"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -20,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
@@ -85,6 +87,11 @@ func TestWhatTheOperatorPublishesIsPrinted(t *testing.T) {
 	}
 }
 
+func newCommand() *cobra.Command {
+	connection := new(command.Connection)
+	return connection.AddFlags(NewCommand(connection))
+}
+
 // run runs the subcommand on a must-gather with a change of its files.
 func run(t *testing.T, format string, change func(files map[string]string)) string {
 	t.Helper()
@@ -96,7 +103,7 @@ func run(t *testing.T, format string, change func(files map[string]string)) stri
 		t.Fatal(err)
 	}
 	var out bytes.Buffer
-	command := NewCommand()
+	command := newCommand()
 	command.SetArgs([]string{"--from-dir", root, "-o", format})
 	command.SetOut(&out)
 	if err := command.Execute(); err != nil {
@@ -163,6 +170,7 @@ func TestYAMLSaysWhatJSONSays(t *testing.T) {
 
 func TestWhatMakesNoSenseIsRefused(t *testing.T) {
 	t.Setenv("KUBECONFIG", filepath.Join(t.TempDir(), "none"))
+	t.Setenv("KUBERNETES_SERVICE_HOST", "")
 	for want, args := range map[string][]string{
 		"unknown output format":         {"-o", "xml"},
 		"--from-dir is given and empty": {"--from-dir", ""},
@@ -170,9 +178,10 @@ func TestWhatMakesNoSenseIsRefused(t *testing.T) {
 		"a directory does not change":   {"--from-dir", "x", "-w"},
 		"are about one moment":          {"--watch", "-o", "html"},
 		"read x: ":                      {"--from-dir", "x"},
-		"find a cluster to explain":     {},
+		"--from-dir explains":           {},
+		"used with --context":           {"--from-dir", "x", "--context", "y"},
 	} {
-		command := NewCommand()
+		command := newCommand()
 		command.SetArgs(args)
 		command.SetOut(os.Stderr)
 		command.SilenceUsage, command.SilenceErrors = true, true

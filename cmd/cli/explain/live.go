@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
@@ -29,16 +30,16 @@ const (
 	leasePath    = "/apis/coordination.k8s.io/v1/namespaces/" + operatorNamespace + "/leases/openshift-cluster-etcd-operator-lock"
 )
 
-func connect(kubeconfig string) (*livegather.Cluster, error) {
-	cluster, err := livegather.Connect(kubeconfig)
+func connect(connection *command.Connection) (*livegather.Cluster, error) {
+	cluster, err := connection.Cluster()
 	if err != nil {
-		return nil, fmt.Errorf("find a cluster to explain (--kubeconfig names one, --from-dir explains a must-gather): %w", err)
+		return nil, fmt.Errorf("%w\nWithout a cluster, --from-dir explains a must-gather", err)
 	}
 	return cluster, nil
 }
 
-func fromCluster(ctx context.Context, kubeconfig string) (*explain.Explanation, error) {
-	cluster, err := connect(kubeconfig)
+func fromCluster(ctx context.Context, connection *command.Connection) (*explain.Explanation, error) {
+	cluster, err := connect(connection)
 	if err != nil {
 		return nil, err
 	}

@@ -15,6 +15,7 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 )
@@ -27,8 +28,8 @@ const (
 )
 
 // watchCluster prints the document of a running cluster whenever it changes, until it is interrupted.
-func watchCluster(ctx context.Context, kubeconfig, format string, out io.Writer) error {
-	cluster, err := connect(kubeconfig)
+func watchCluster(ctx context.Context, connection *command.Connection, format string, out io.Writer) error {
+	cluster, err := connect(connection)
 	if err != nil {
 		return err
 	}

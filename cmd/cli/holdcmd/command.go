@@ -7,15 +7,16 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/hold"
 )
 
 // NewHold returns `hold`.
-func NewHold() *cobra.Command {
+func NewHold(connection *command.Connection) *cobra.Command {
 	var (
-		kubeconfig, until, outside string
-		duration                   time.Duration
-		wanted                     hold.Hold
+		until, outside string
+		duration       time.Duration
+		wanted         hold.Hold
 	)
 	c := &cobra.Command{
 		Use:   "hold [NODE]",
@@ -50,14 +51,13 @@ A new end keeps the weekly window, and a new window keeps the end.`,
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
-			t, err := read(c.Context(), kubeconfig, args)
+			t, err := read(c.Context(), connection, args)
 			if err != nil {
 				return err
 			}
 			return t.hold(c, wanted)
 		},
 	}
-	c.Flags().StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig file of the cluster")
 	c.Flags().DurationVar(&duration, "for", 0, "how long the hold lasts, such as 90m or 48h")
 	c.Flags().StringVar(&until, "until", "", "when the hold ends, as an RFC 3339 time with an offset")
 	c.Flags().StringVar(&outside, "outside", "", `hold outside this weekly window: "DAYS HH:MM-HH:MM [ZONE]"; the default zone is UTC`)
@@ -67,21 +67,18 @@ A new end keeps the weekly window, and a new window keeps the end.`,
 }
 
 // NewResume returns `resume`.
-func NewResume() *cobra.Command {
-	var kubeconfig string
-	c := &cobra.Command{
+func NewResume(connection *command.Connection) *cobra.Command {
+	return &cobra.Command{
 		Use:   "resume [NODE]",
 		Short: "Remove the hold on the etcd resource, or on a node",
 		Long:  "Remove the hold on the etcd resource, or on a node, together with its weekly window.",
 		Args:  nodeArgument,
 		RunE: func(c *cobra.Command, args []string) error {
-			t, err := read(c.Context(), kubeconfig, args)
+			t, err := read(c.Context(), connection, args)
 			if err != nil {
 				return err
 			}
 			return t.resume(c)
 		},
 	}
-	c.Flags().StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig file of the cluster")
-	return c
 }

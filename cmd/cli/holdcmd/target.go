@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
@@ -48,10 +49,10 @@ func nodeArgument(c *cobra.Command, args []string) error {
 
 func nodeIn(args []string) string { return strings.TrimPrefix(args[0], "node/") }
 
-func read(ctx context.Context, kubeconfig string, args []string) (*target, error) {
-	cluster, err := livegather.Connect(kubeconfig)
+func read(ctx context.Context, connection *command.Connection, args []string) (*target, error) {
+	cluster, err := connection.Cluster()
 	if err != nil {
-		return nil, fmt.Errorf("find a cluster (--kubeconfig names one): %w", err)
+		return nil, err
 	}
 	t := &target{cluster: cluster, path: etcdPath}
 	if err := cluster.Get(ctx, etcdPath, &t.etcd); err != nil {

@@ -4,15 +4,15 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
-	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 )
 
 // throughAPIServer checks a running cluster from outside, where etcd's client certificate is not at hand.
-func throughAPIServer(ctx context.Context, kubeconfig string) (explain.Preflight, error) {
-	cluster, err := livegather.Connect(kubeconfig)
+func throughAPIServer(ctx context.Context, connection *command.Connection) (explain.Preflight, error) {
+	cluster, err := connection.Cluster()
 	if err != nil {
-		return explain.Preflight{}, fmt.Errorf("find a cluster to check (--kubeconfig names one, --from-dir checks a must-gather): %w", err)
+		return explain.Preflight{}, fmt.Errorf("%w\nWithout a cluster, --from-dir checks a must-gather", err)
 	}
 	gathered, err := cluster.Gather(ctx)
 	if err != nil {

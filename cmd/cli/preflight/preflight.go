@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
@@ -24,16 +23,18 @@ import (
 type Observer func(context.Context, *rest.Config) (observe.Observation, error)
 
 // NewCommand returns the plugin's subcommand `preflight`.
-func NewCommand() *cobra.Command {
-	return newCommand(throughAPIServer, "through its API server")
+func NewCommand(connection *command.Connection) *cobra.Command {
+	return newCommand(connection, throughAPIServer, "through its API server")
 }
 
 // NewCommandInPod returns the subcommand `preflight` for a binary that can reach etcd as the operator does.
-func NewCommandInPod(inPod Observer) *cobra.Command {
-	return newCommand(inPod.fromCluster, "from a pod like the operator's")
+func NewCommandInPod(connection *command.Connection, inPod Observer) *cobra.Command {
+	return newCommand(connection, inPod.fromCluster, "from a pod like the operator's")
 }
 
-func newCommand(fromCluster func(ctx context.Context, kubeconfig string) (explain.Preflight, error), how string) *cobra.Command {
+type reader func(context.Context, *command.Connection) (explain.Preflight, error)
+
+func newCommand(connection *command.Connection, fromCluster reader, how string) *cobra.Command {
 	var input command.Input
 	c := &cobra.Command{
 		Use:   "preflight",
@@ -49,7 +50,7 @@ It checks the running cluster ` + how + `. With --must-gather it checks those fi
 			if input.Gather != "" {
 				result, err = fromDirectory(input.Gather)
 			} else {
-				result, err = fromCluster(c.Context(), input.Kubeconfig)
+				result, err = fromCluster(c.Context(), connection)
 			}
 			if err != nil {
 				return err
@@ -64,10 +65,15 @@ It checks the running cluster ` + how + `. With --must-gather it checks those fi
 // fipsFlag shows the mode of the node that the pod runs on, and with it that of the cluster.
 const fipsFlag = "/proc/sys/crypto/fips_enabled"
 
-func (o Observer) fromCluster(ctx context.Context, kubeconfig string) (explain.Preflight, error) {
-	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
+func (o Observer) fromCluster(ctx context.Context, connection *command.Connection) (explain.Preflight, error) {
+	load := rest.InClusterConfig
+	if connection.Given != "" {
+		load = connection.Config
+	}
+	config, err := load()
 	if err != nil {
-		return explain.Preflight{}, fmt.Errorf("find the cluster (run this in a copy of the operator's pod, made by `oc debug`, or give --must-gather): %w", err)
+		return explain.Preflight{}, fmt.Errorf(
+			"%w\nRun this in a copy of the operator's pod, made by `oc debug`, or give --must-gather", err)
 	}
 	// gRPC logs each failed connection to a member that is down. The report says that once.
 	klog.SetSlogLogger(slog.New(slog.DiscardHandler))
@@ -76,7 +82,7 @@ func (o Observer) fromCluster(ctx context.Context, kubeconfig string) (explain.P
 		return explain.Preflight{}, err
 	}
 	evidence := explain.EvidenceOf(&seen)
-	if flag, err := os.ReadFile(fipsFlag); err == nil && kubeconfig == "" && strings.TrimSpace(string(flag)) == "1" {
+	if flag, err := os.ReadFile(fipsFlag); err == nil && connection.Given == "" && strings.TrimSpace(string(flag)) == "1" {
 		evidence.FIPS = fipsFlag
 	}
 	return explain.NewPreflightWithEvidence(seen, evidence, nil), nil

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather/mustgathertest"
@@ -54,7 +55,7 @@ func TestATakeOverBeginsWhileAllIsWell(t *testing.T) {
 				t.Fatal(err)
 			}
 			var out bytes.Buffer
-			command := NewCommand()
+			command := NewCommand(new(command.Connection))
 			command.SetArgs([]string{"--must-gather", root})
 			command.SetOut(&out)
 			command.SetErr(&out)

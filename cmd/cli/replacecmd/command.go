@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/replacement"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
@@ -29,8 +30,7 @@ const (
 )
 
 // New returns `replace`.
-func New() *cobra.Command {
-	var kubeconfig string
+func New(connection *command.Connection) *cobra.Command {
 	var dryRun bool
 	c := &cobra.Command{
 		Use:   "replace NODE",
@@ -41,17 +41,17 @@ will, deletes the old Machine, and prints each step until the new member votes a
 NODE is the name of the node or of its Machine. You can interrupt the command at any time: run it again to continue.`,
 		Example: "  oc etcd replace master-0 --dry-run\n  oc etcd replace master-0",
 		Args:    cobra.ExactArgs(1),
-		PreRunE: func(c *cobra.Command, args []string) error {
-			// An unset shell variable must not select the current cluster, or a Machine without a node.
-			if args[0] == "" || c.Flags().Changed("kubeconfig") && kubeconfig == "" {
-				return errors.New("NODE and --kubeconfig must not be empty")
+		PreRunE: func(_ *cobra.Command, args []string) error {
+			// An unset shell variable must not select a Machine without a node.
+			if args[0] == "" {
+				return errors.New("NODE must not be empty")
 			}
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
-			cluster, err := livegather.Connect(kubeconfig)
+			cluster, err := connection.Cluster()
 			if err != nil {
-				return fmt.Errorf("find the cluster (--kubeconfig names one): %w", err)
+				return err
 			}
 			ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
 			defer stop()
@@ -62,7 +62,6 @@ NODE is the name of the node or of its Machine. You can interrupt the command at
 			return err
 		},
 	}
-	c.Flags().StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig file of the cluster")
 	c.Flags().BoolVar(&dryRun, "dry-run", false, "check everything, print the plan and change nothing")
 	return c
 }

@@ -12,7 +12,8 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 )
 
 const (
@@ -27,15 +28,15 @@ const (
 
 // NewCommand returns the subcommand `wait-for-ceo`.
 func NewCommand() *cobra.Command {
-	var kubeconfig string
+	var connection command.Connection
 	c := &cobra.Command{
 		Use:   "wait-for-ceo",
 		Short: "Wait until etcd runs without the bootstrap host, for the installer",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
+			config, err := connection.Config()
 			if err != nil {
-				return fmt.Errorf("read --kubeconfig: %w", err)
+				return err
 			}
 			client, err := operatorclient.NewForConfig(config)
 			if err != nil {
@@ -44,9 +45,9 @@ func NewCommand() *cobra.Command {
 			return wait(c.Context(), client.Etcds(), c.OutOrStdout())
 		},
 	}
-	c.Flags().StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig file of the cluster")
+	connection.AddFlags(c)
 	// This fails only for a flag that does not exist.
-	_ = c.MarkFlagRequired("kubeconfig")
+	_ = c.MarkPersistentFlagRequired("kubeconfig")
 	return c
 }
 

@@ -2,6 +2,7 @@ package livegather
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -16,11 +17,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 )
 
 const (
-	// requestTimeout is the timeout of one request for objects.
+	// requestTimeout applies unless the configuration has a timeout.
 	requestTimeout = 15 * time.Second
 	// rewatchInterval is the wait before a watch that has stopped is opened again.
 	rewatchInterval = 10 * time.Second
@@ -30,18 +30,18 @@ const (
 type Cluster struct {
 	config *rest.Config
 	client *rest.RESTClient
+	// timeout is that of one request for objects.
+	timeout time.Duration
 	// cache holds the responses that are too large to request every few seconds, by URI.
 	cache sync.Map
 }
 
-// Connect loads a kubeconfig file; if that is empty, the one of the environment, else that of the pod. It sends no request.
-func Connect(kubeconfig string) (*Cluster, error) {
-	rules := clientcmd.NewDefaultClientConfigLoadingRules()
-	rules.ExplicitPath = kubeconfig
-	config, err := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{}).ClientConfig()
-	if err != nil {
-		return nil, err
-	}
+// New returns the cluster of a configuration. It sends no request.
+func New(config *rest.Config) (*Cluster, error) {
+	config = rest.CopyConfig(config)
+	timeout := cmp.Or(config.Timeout, requestTimeout)
+	// The client's own timeout would also stop watches.
+	config.Timeout = 0
 	// The client only decodes the Status of a failed request.
 	scheme := runtime.NewScheme()
 	metav1.AddToGroupVersion(scheme, schema.GroupVersion{Version: "v1"})
@@ -51,7 +51,7 @@ func Connect(kubeconfig string) (*Cluster, error) {
 	if err != nil {
 		return nil, fmt.Errorf("make a client: %w", err)
 	}
-	return &Cluster{config: config, client: client}, nil
+	return &Cluster{config: config, client: client, timeout: timeout}, nil
 }
 
 // request returns a GET request. Unlike RequestURI, it keeps the path prefix of an API server behind a proxy.
@@ -69,7 +69,7 @@ func (c *Cluster) request(uri string) *rest.Request {
 }
 
 func (c *Cluster) get(ctx context.Context, uri string) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	result := c.request(uri).Do(ctx)
 	body, _ := result.Raw()

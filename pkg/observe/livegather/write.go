@@ -12,7 +12,7 @@ func (c *Cluster) Write(ctx context.Context, method, uri string, body any) error
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	contentType := "application/json"
 	if method == http.MethodPatch {

@@ -46,7 +46,8 @@ func TestHoldAndResume(t *testing.T) {
 	run := func(line string, status int, phrase string) string {
 		t.Helper()
 		root, out := &cobra.Command{Use: "oc-etcd"}, &strings.Builder{}
-		root.AddCommand(holdcmd.NewHold(), holdcmd.NewResume())
+		connection := new(command.Connection)
+		connection.AddFlags(root).AddCommand(holdcmd.NewHold(connection), holdcmd.NewResume(connection))
 		root.SetContext(t.Context())
 		got := command.Execute(root, append(strings.Split(line, ","), "--kubeconfig", door.kubeconfig), out, out)
 		if got != status || !strings.Contains(out.String(), phrase) {

@@ -82,7 +82,8 @@ func (d *frontDoor) stop() {
 
 func (d *frontDoor) run(ctx context.Context, out io.Writer, args ...string) int {
 	root := &cobra.Command{Use: "oc-etcd"}
-	root.AddCommand(explaincommand.NewCommand(), preflight.NewCommand(), replacecmd.New())
+	c := new(command.Connection)
+	c.AddFlags(root).AddCommand(explaincommand.NewCommand(c), preflight.NewCommand(c), replacecmd.New(c))
 	root.SetContext(ctx)
 	return command.Execute(root, append(args, "--kubeconfig", d.kubeconfig), out, out)
 }
