@@ -14,7 +14,7 @@ var clusterAPI = []part{
 
 // BuildClusterAPI brings Cluster API's Machine controller and CRDs up to date.
 func BuildClusterAPI(ctx context.Context, repository string, progress io.Writer) error {
-	return bring(ctx, repository, "lab/cmd/clusterapi", clusterAPI, "1 minute", progress)
+	return bring(ctx, repository, "lab/cmd/clusterapi", clusterAPI, progress)
 }
 
 // collectClusterAPICRDs takes those that the Machine controller watches, and the Machine API's with authoritativeAPI.

@@ -5,27 +5,26 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"sync"
 	"time"
 )
 
-// every is how often somebody who waits hears how far the build is.
-const every = 30 * time.Second
+// reportInterval is that of hack/progress.sh, which does the same for make.
+const reportInterval = 15 * time.Second
 
 // counter reads what `go build -v` prints: the name of each package that it
 // compiles, and problems.
 type counter struct {
-	progress io.Writer
-	now      func() time.Time
-	began    time.Time
-	// said is when progress was written to last.
-	said time.Time
-
+	mutex    sync.Mutex
 	rest     []byte
 	compiled int
+	last     string
 	problems []string
 }
 
 func (c *counter) Write(data []byte) (int, error) {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
 	c.rest = append(c.rest, data...)
 	for {
 		line, rest, whole := bytes.Cut(c.rest, []byte("\n"))
@@ -38,15 +37,30 @@ func (c *counter) Write(data []byte) (int, error) {
 }
 
 func (c *counter) read(line string) {
-	if strings.Contains(line, " ") {
-		if !strings.HasPrefix(line, "go: downloading ") {
-			c.problems = append(c.problems, line)
+	switch {
+	case strings.HasPrefix(line, "go: downloading "):
+		c.last = strings.TrimPrefix(line, "go: ")
+	case strings.Contains(line, " "):
+		c.problems = append(c.problems, line)
+	default:
+		c.compiled, c.last = c.compiled+1, line
+	}
+}
+
+// report says how far the build is until stop is called, also while the linker is silent.
+func (c *counter) report(progress io.Writer) (stop func()) {
+	began, ticks, done := time.Now(), time.Tick(reportInterval), make(chan struct{})
+	go func() {
+		for {
+			select {
+			case <-done:
+				return
+			case <-ticks:
+				c.mutex.Lock()
+				fmt.Fprintf(progress, "   after %s: %d packages, last: %s\n", time.Since(began).Round(time.Second), c.compiled, c.last)
+				c.mutex.Unlock()
+			}
 		}
-		return
-	}
-	c.compiled++
-	if now := c.now(); now.Sub(c.said) >= every {
-		c.said = now
-		fmt.Fprintf(c.progress, "   after %s: %d packages, now %s\n", now.Sub(c.began).Round(time.Second), c.compiled, line)
-	}
+	}()
+	return func() { done <- struct{}{} }
 }

@@ -64,7 +64,7 @@ func BuildEtcd(ctx context.Context, folder, version string, progress io.Writer) 
 	if built(target) {
 		return target, nil
 	}
-	fmt.Fprintf(progress, "building etcd %s (about 3m with an empty cache)\n", version)
+	fmt.Fprintf(progress, "building etcd %s\n", version)
 	scratch, err := os.MkdirTemp("", "etcdlab-build-")
 	if err != nil {
 		return "", fmt.Errorf("build etcd %s: %w", version, err)

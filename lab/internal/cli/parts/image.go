@@ -92,7 +92,11 @@ func ImageFiles(folder, operator string) (map[string]string, error) {
 		case name == "cluster-etcd-operator":
 			files[target] = operator
 		default:
-			files[target] = filepath.Join(folder, "..", name)
+			// `make demo` does not build the test extension.
+			path := filepath.Join(folder, "..", name)
+			if _, err := os.Stat(path); err == nil {
+				files[target] = path
+			}
 		}
 		return nil
 	})

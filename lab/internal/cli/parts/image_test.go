@@ -12,9 +12,15 @@ import (
 
 const checkout = "../../../.."
 
-func labImage(t *testing.T) map[string]string {
+const extension = "cluster-etcd-operator-tests-ext.gz"
+
+func labImage(t *testing.T, built ...string) map[string]string {
 	t.Helper()
-	folder := t.TempDir()
+	bin := t.TempDir()
+	for _, name := range built {
+		write(t, bin, name, "")
+	}
+	folder := filepath.Join(bin, "lab")
 	if err := collectImage(t.Context(), checkout, filepath.Join(folder, "image")); err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +32,7 @@ func labImage(t *testing.T) map[string]string {
 }
 
 func TestTheLabsImageHasWhatTheDockerfileCopies(t *testing.T) {
-	files := labImage(t)
+	files := labImage(t, extension)
 	for target, source := range map[string]string{
 		"/usr/bin/cluster-etcd-operator":              "/the/operator",
 		"/usr/bin/etcd-member":                        "/etcd-member",
@@ -36,6 +42,9 @@ func TestTheLabsImageHasWhatTheDockerfileCopies(t *testing.T) {
 		if !strings.HasSuffix(files[target], source) {
 			t.Errorf("%s comes from %q, want %s", target, files[target], source)
 		}
+	}
+	if source := labImage(t)["/usr/bin/"+extension]; source != "" {
+		t.Errorf("the image has %s, which was not built", source)
 	}
 	if source := files["/usr/bin/oc-etcd"]; source != "" {
 		t.Errorf("the image has %s, which the Dockerfile does not copy", source)
@@ -62,7 +71,7 @@ func TestMakeImageBuildsTheFilesOfTheLabsImage(t *testing.T) {
 	if output, err := script.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}
-	want, built := labImage(t), filepath.Join(work, "files")
+	want, built := labImage(t, extension), filepath.Join(work, "files")
 	if err := filepath.WalkDir(built, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err

@@ -29,6 +29,8 @@ type part struct {
 	collect func(ctx context.Context, repository, target string) error
 	// sources are the folders of this repository that the part is made from.
 	sources []string
+	// early says that collect needs no Go module, and runs while the programs are compiled.
+	early bool
 }
 
 // all are the parts that every lab needs. Their programs come from one module:
@@ -38,7 +40,7 @@ var all = []part{
 	{name: "etcd", program: "go.etcd.io/etcd/server/v3"},
 	{name: "etcdctl", program: "go.etcd.io/etcd/etcdctl/v3"},
 	{name: "etcdutl", program: "go.etcd.io/etcd/etcdutl/v3"},
-	{name: "etcd-member", program: "github.com/openshift/cluster-etcd-operator/cmd/etcd-member", sources: []string{"cmd/etcd-member", "internal", "pkg"}},
+	{name: "etcd-member", program: "github.com/openshift/cluster-etcd-operator/cmd/etcd-member", sources: []string{"cmd/etcd-member", "cmd/cli/version", "internal", "pkg"}},
 	{name: "kubernetes", program: "./cmd/kubernetes", sources: []string{"lab/cmd/kubernetes"}},
 	{name: "labmachines", program: "./cmd/labmachines", sources: []string{"lab/cmd/labmachines", "lab/internal/cluster/control", "lab/internal/cluster/provider", "lab/internal/cluster/twins"}},
 	{name: "crds", collect: collectCRDs},
@@ -46,7 +48,7 @@ var all = []part{
 	{name: "featuregates", collect: collectFeatureGates},
 	{name: "manifests", collect: collectManifests, sources: []string{"manifests"}},
 	{name: "image", collect: collectImage, sources: []string{"Dockerfile", "manifests", "bindata"}},
-	{name: "runtime", collect: collectRuntime, sources: []string{"lab/internal/host/images/base.go"}},
+	{name: "runtime", collect: collectRuntime, sources: []string{"lab/internal/host/images/base.go"}, early: true},
 }
 
 // machineSet needs older versions, so that nearly all of it is compiled again.
@@ -63,6 +65,18 @@ const CompilerFlags = "-gcflags=k8s.io/...=-l -dwarf=false"
 // The kubelet parses its own version and refuses the default.
 const ldflags = "-s -w -X k8s.io/component-base/version.gitVersion=v1.36.3" +
 	" -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=36"
+
+// versionVariable is VERSION_VARIABLE of the Makefile. Of the parts, only etcd-member has it.
+const versionVariable = "github.com/openshift/cluster-etcd-operator/cmd/cli/version.version"
+
+// describe returns the version of the checkout, as the Makefile does.
+func describe(ctx context.Context, repository string) string {
+	output, err := exec.CommandContext(ctx, "git", "-C", repository, "describe", "--tags", "--always", "--dirty").Output()
+	if err != nil {
+		return "unknown"
+	}
+	return strings.TrimSpace(string(output))
+}
 
 // Folder is where the parts of the repository are kept.
 func Folder(repository string) string { return filepath.Join(repository, "bin", "lab") }
@@ -104,17 +118,17 @@ func FindRepository(start string) (string, error) {
 // Build brings the parts that every lab needs up to date and returns their
 // folder. It says on progress what it builds and how far it is.
 func Build(ctx context.Context, repository string, progress io.Writer) (string, error) {
-	return Folder(repository), bring(ctx, repository, "lab", all, "3 minutes", progress)
+	return Folder(repository), bring(ctx, repository, "lab", all, progress)
 }
 
 // BuildMachineSet brings the operator of ControlPlaneMachineSets up to date.
 func BuildMachineSet(ctx context.Context, repository string, progress io.Writer) error {
-	return bring(ctx, repository, "lab/cmd/machineset", []part{machineSet}, "3 minutes", progress)
+	return bring(ctx, repository, "lab/cmd/machineset", []part{machineSet}, progress)
 }
 
 // bring makes those parts that are not up to date. module is the folder of the Go
-// module that has their versions; expected is how long the first time takes.
-func bring(ctx context.Context, repository, module string, parts []part, expected string, progress io.Writer) error {
+// module that has their versions.
+func bring(ctx context.Context, repository, module string, parts []part, progress io.Writer) error {
 	folder := Folder(repository)
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return fmt.Errorf("make folder of parts: %w", err)
@@ -124,36 +138,53 @@ func bring(ctx context.Context, repository, module string, parts []part, expecte
 		return fmt.Errorf("ask go for its version (is Go installed?): %w", err)
 	}
 	keys := map[string]string{}
-	var programs, files []part
+	release := describe(ctx, repository)
+	var programs, early, files []part
 	for _, p := range parts {
 		key, err := p.key(repository, module, string(version))
 		if err != nil {
 			return err
 		}
+		if p.name == "etcd-member" {
+			key += " " + release
+		}
 		if upToDate(filepath.Join(folder, p.name), key) {
 			continue
 		}
 		keys[p.name] = key
-		if p.collect == nil {
+		switch {
+		case p.collect == nil:
 			programs = append(programs, p)
-		} else {
+		case p.early:
+			early = append(early, p)
+		default:
 			files = append(files, p)
 		}
 	}
+	collected := make(chan error, 1)
+	go func() { collected <- collect(ctx, repository, early) }()
 	if len(programs) > 0 {
-		if err := build(ctx, filepath.Join(repository, module), folder, programs, expected, progress); err != nil {
-			return err
-		}
+		err = build(ctx, filepath.Join(repository, module), folder, release, programs, progress)
+	}
+	if err := errors.Join(err, <-collected); err != nil {
+		return err
 	}
 	// After the programs: modules that files are copied from are downloaded then.
-	for _, p := range files {
-		if err := p.collect(ctx, repository, filepath.Join(folder, p.name)); err != nil {
-			return err
-		}
+	if err := collect(ctx, repository, files); err != nil {
+		return err
 	}
 	for name, key := range keys {
 		if err := os.WriteFile(keyFile(filepath.Join(folder, name)), []byte(key), 0o644); err != nil {
 			return fmt.Errorf("note what %s was made from: %w", name, err)
+		}
+	}
+	return nil
+}
+
+func collect(ctx context.Context, repository string, parts []part) error {
+	for _, p := range parts {
+		if err := p.collect(ctx, repository, filepath.Join(Folder(repository), p.name)); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -174,14 +205,15 @@ func keyFile(target string) string {
 
 // build builds programs with one command, so that no core waits while one of them
 // is linked.
-func build(ctx context.Context, module, folder string, programs []part, expected string, progress io.Writer) error {
+func build(ctx context.Context, module, folder, release string, programs []part, progress io.Writer) error {
 	// To a folder of its own: the old programs may be running.
 	fresh, err := os.MkdirTemp(folder, ".new-")
 	if err != nil {
 		return fmt.Errorf("make folder for new programs: %w", err)
 	}
 	defer os.RemoveAll(fresh)
-	arguments := []string{"build", "-v", "-trimpath", "-tags", tags, CompilerFlags, "-ldflags", ldflags, "-o", fresh}
+	arguments := []string{"build", "-v", "-trimpath", "-tags", tags, CompilerFlags, "-o", fresh,
+		"-ldflags", ldflags + " -X " + versionVariable + "=" + release}
 	var names []string
 	for _, p := range programs {
 		arguments = append(arguments, p.program)
@@ -189,16 +221,16 @@ func build(ctx context.Context, module, folder string, programs []part, expected
 	}
 	began := time.Now()
 	fmt.Fprintln(progress, "building "+strings.Join(names, ", "))
-	if _, err := os.Stat(filepath.Join(folder, names[0])); err != nil {
-		fmt.Fprintf(progress, "   this takes about %s on 2 cores the first time, seconds later on\n", expected)
-	}
 	command := exec.CommandContext(ctx, "go", arguments...)
 	command.Dir = module
 	// As in hack/go.mk.
 	command.Env = append(os.Environ(), "GOGC=off", "GOMEMLIMIT=2GiB")
-	output := &counter{progress: progress, began: began, said: began, now: time.Now}
+	output := &counter{last: "starting"}
 	command.Stdout, command.Stderr = output, output
-	if err := command.Run(); err != nil {
+	stop := output.report(progress)
+	err = command.Run()
+	stop()
+	if err != nil {
 		return fmt.Errorf("build %s: %w\n%s", strings.Join(names, ", "), err, strings.Join(output.problems, "\n"))
 	}
 	for _, p := range programs {

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -151,31 +152,37 @@ func versions(t *testing.T, dir string) map[string]string {
 }
 
 func TestSomebodyWhoWaitsHearsHowFarTheBuildIs(t *testing.T) {
-	var said strings.Builder
-	began := time.Unix(0, 0)
-	now := began
-	c := &counter{progress: &said, began: began, said: began, now: func() time.Time { return now }}
-	for _, step := range []struct {
-		after time.Duration
-		text  string
-	}{
-		{time.Second, "go: downloading k8s.io/api v0.36.6\nk8s.io/api/co"},
-		{29 * time.Second, "re/v1\nk8s.io/api/apps/v1\n"},
-		{31 * time.Second, "k8s.io/client-go/rest\n"},
-		{45 * time.Second, "k8s.io/client-go/kubernetes\n# lab/x\nx.go:1:2: undefined: y\n"},
-		{62 * time.Second, "k8s.io/apiserver/pkg/server\n"},
-	} {
-		now = began.Add(step.after)
-		if _, err := c.Write([]byte(step.text)); err != nil {
-			t.Fatal(err)
+	synctest.Test(t, func(t *testing.T) {
+		var said strings.Builder
+		c := &counter{}
+		stop := c.report(&said)
+		for _, text := range []string{
+			"go: downloading k8s.io/api v0.36.6\nk8s.io/api/co",
+			"re/v1\nk8s.io/api/apps/v1\n# lab/x\nx.go:1:2: undefined: y\n",
+			"",
+		} {
+			if _, err := c.Write([]byte(text)); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(reportInterval)
+			synctest.Wait()
 		}
-	}
-	want := "   after 31s: 3 packages, now k8s.io/client-go/rest\n   after 1m2s: 5 packages, now k8s.io/apiserver/pkg/server\n"
-	if said.String() != want {
-		t.Errorf("got:\n%swant:\n%s", said.String(), want)
-	}
-	if want := []string{"# lab/x", "x.go:1:2: undefined: y"}; !slices.Equal(c.problems, want) {
-		t.Errorf("problems are %q, want %q", c.problems, want)
+		stop()
+		want := "   after 15s: 0 packages, last: downloading k8s.io/api v0.36.6\n" +
+			"   after 30s: 2 packages, last: k8s.io/api/apps/v1\n   after 45s: 2 packages, last: k8s.io/api/apps/v1\n"
+		if said.String() != want {
+			t.Errorf("got:\n%swant:\n%s", said.String(), want)
+		}
+		if want := []string{"# lab/x", "x.go:1:2: undefined: y"}; !slices.Equal(c.problems, want) {
+			t.Errorf("problems are %q, want %q", c.problems, want)
+		}
+	})
+}
+
+func TestTheLabSetsTheVersionAsMakeDoes(t *testing.T) {
+	makefile, err := os.ReadFile("../../../../Makefile")
+	if err != nil || !strings.Contains(string(makefile), "VERSION_VARIABLE := "+versionVariable+"\n") {
+		t.Errorf("the Makefile has another variable than %s (%v)", versionVariable, err)
 	}
 }
 

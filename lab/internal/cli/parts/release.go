@@ -20,7 +20,7 @@ func BuildRelease(ctx context.Context, folder, commit string, progress io.Writer
 	if err != nil {
 		return "", err
 	}
-	fmt.Fprintf(progress, "building the operator of commit %s (up to 4 minutes)\n", commit)
+	fmt.Fprintf(progress, "building the operator of commit %s\n", commit)
 	scratch, err := os.MkdirTemp(folder, ".new-")
 	if err != nil {
 		return "", err
