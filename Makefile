@@ -23,15 +23,21 @@ WALK_SEED ?= 1
 
 .PHONY: help
 help: ## Print the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-20s %s\n", $$1, $$2 }' Makefile
 
 # The extension of openshift-tests, which the image has compressed.
 TESTS := cluster-etcd-operator-tests-ext
 .PHONY: build
 build: ## Build the operator into bin/
-	@echo 'building the operator: about 4 minutes on 2 cores the first time, seconds later on'
-	$(GO_BUILD) -ldflags '-X $(VERSION_VARIABLE)=$(VERSION)' -o bin/ ./cmd/...
+	@echo 'building the operator, etcd-member, the plugin and the test extension'
+	@$(GO_BUILD) -v -ldflags '-X $(VERSION_VARIABLE)=$(VERSION)' -o bin/ ./cmd/... $(PROGRESS)
 	@cd bin && if [[ $(TESTS) -nt $(TESTS).gz ]]; then gzip -n1 <$(TESTS) >.$(TESTS).gz && mv .$(TESTS).gz $(TESTS).gz; fi
+
+# All that `make demo` needs of this module. It links faster without debug information.
+.PHONY: build-operator
+build-operator:
+	@echo 'building the operator'
+	@$(GO_BUILD) -v -ldflags '-w -X $(VERSION_VARIABLE)=$(VERSION)' -o bin/ ./cmd/cluster-etcd-operator $(PROGRESS)
 
 # What `make image` builds, and with which tool. IMAGE_FLAGS can set the Dockerfile's BUILDER_IMAGE and BASE_IMAGE.
 IMAGE ?= cluster-etcd-operator
@@ -64,21 +70,28 @@ update: ## Rewrite what verify compares: formatting, go.mod, vendor/, generated 
 	@GO=$(GO) hack/update.sh
 
 .PHONY: test
-test: test-unit test-lab test-race test-model test-integration ## Run all tests but the long ones
+test: ## Run the unit tests, the small worlds of the models, and one replacement in the lab
+	@hack/steps.sh test-unit test-replacement
 
-# The enumeration and the model print what they covered; that is part of the
-# result, so it is neither cached nor hidden. The import rules read more than
-# the test cache knows of.
+.PHONY: test-ci
+test-ci: ## Run what CI runs besides verify and test: all worlds, race detector, integration, more of the lab
+	@hack/steps.sh test-exhaustive test-model test-race test-integration test-lab-sources test-lab-failures
+
+# The import rules read more than the test cache knows of.
 .PHONY: test-unit
-test-unit: ## Run unit tests, import rules and the exhaustive enumeration of small worlds
-	$(GO) test ./pkg/... ./internal/... ./cmd/... ./bindata/... ./test/manifests/... ./test/docs/... ./test/explain/... ./test/crash/... ./hack/...
-	$(GO) test -count=1 ./test/architecture/...
-	$(GO) test -count=1 -v -timeout 20m ./test/exhaustive/...
+test-unit: ## Run what `go test ./...` runs: unit tests, import rules and the small worlds of the models
+	$(GO_TEST) $$($(GO) list ./... | grep -v /test/architecture) | $(REPORT)
+	$(GO_TEST) -count=1 ./test/architecture/... | $(REPORT)
+
+# The enumeration and the models print what they covered, also from the cache.
+.PHONY: test-exhaustive
+test-exhaustive: ## Decide every world of the enumeration
+	ALL_WORLDS=1 $(GO_TEST) -timeout 20m ./test/exhaustive/... | $(REPORT) -v
 
 # What these tests look at is outside of what the test cache knows.
 .PHONY: test-integration
 test-integration: lab-parts s3-server ## Run clients and controllers against real etcd processes and a real API server
-	$(GO) test -tags integration -count=1 -p 1 -parallel 4 -timeout 20m ./test/integration/...
+	$(GO_TEST) -tags integration -count=1 -p 1 -parallel 4 -timeout 20m ./test/integration/... | $(REPORT)
 
 .PHONY: s3-server
 s3-server: ## Install the S3 server of the tests into bin/s3, if micromamba is there
@@ -97,14 +110,18 @@ test-next-etcd: lab-parts ## Run the tests with real etcd processes against vers
 	bin/etcdlab build --etcd-version $(NEXT_ETCD)
 	TEST_ETCD_DIR=etcd-$(NEXT_ETCD) $(GO) test -tags integration -count=1 -parallel 4 -timeout 30m ./test/integration/etcd
 
+# The build only fills the cache, faster than `go test` would.
 .PHONY: test-race
-test-race: ## Run the unit tests under the race detector
-	$(GO) test -race -short ./pkg/... ./internal/... ./cmd/... ./test/crash/...
+test-race: ## Run the unit tests of packages with goroutines or locks under the race detector
+	packages=$$(GO=$(GO) hack/concurrent.sh ./pkg/... ./internal/... ./cmd/... ./test/crash/...); \
+	$(GO_BUILD) -v -race $$packages $(PROGRESS); \
+	$(GO_TEST) -race -short $$packages | $(REPORT)
 
 .PHONY: test-model
 test-model: ## Explore sequences of moves with the model checker, default size
-	GOMEMLIMIT=$(MODEL_MEMORY) $(GO) test -count=1 -v -timeout 20m -skip '^TestModelFull$$' ./test/model/... -rapid.checks=$(WALKS) -rapid.seed=$(WALK_SEED) -rapid.nofailfile
-	$(GO) test -count=1 -v -timeout 20m ./test/recovery/...
+	ALL_WORLDS=1 WALKS=$(WALKS) WALK_SEED=$(WALK_SEED) GOMEMLIMIT=$(MODEL_MEMORY) \
+		$(GO_TEST) $(if $(filter 0,$(WALK_SEED)),-count=1) -timeout 30m ./test/model/... | $(REPORT) -v
+	$(GO_TEST) ./test/recovery/... | $(REPORT) -v
 
 .PHONY: test-model-full
 test-model-full: ## Explore the larger worlds with the model checker as well (a quarter of an hour)
@@ -120,7 +137,7 @@ test-fuzz: ## Run every fuzz target for FUZZTIME (default 60s) each
 	@GO=$(GO) FUZZTIME=$(FUZZTIME) hack/fuzz.sh
 
 .PHONY: test-all
-test-all: test test-power-cuts test-bit-flips test-next-etcd test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
+test-all: test test-ci test-power-cuts test-bit-flips test-next-etcd test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
 
 .PHONY: mutate
 mutate: ## Break the code in small ways and see that a test notices
@@ -143,13 +160,16 @@ lab-parts: ## Build the local control plane: API server, kubelet, etcd, Machine 
 tools: lab-parts ## Build the etcd that tests run into bin/tools/
 	mkdir -p bin/tools && ln -sf ../lab/etcd bin/tools/etcd
 
-.PHONY: demo lab test-lab test-lab-further test-lab-full selftest campaign
+.PHONY: demo lab test-replacement test-lab-failures test-lab-sources test-lab test-lab-further test-lab-full selftest campaign
 demo: ## Replace a machine under load on the local control plane, watch it, and judge what happened
 lab: ## Start the local control plane with the operator, and show it until Ctrl-C
-test-lab: ## Play the short scenarios on the local control plane with the operator
+test-replacement: ## Install a cluster on the local control plane, and replace one of its machines
+test-lab-failures: ## Play a dead host and a restore on the local control plane
+test-lab-sources: ## Lint the local control plane, and run those of its tests that start nothing
+test-lab: ## Do the three above
 test-lab-further: ## Play further replacements, drains and a CA rotation on the local control plane
 test-lab-full: ## Play every scenario, six of them with three seeds, and test the local control plane itself
 selftest: ## Break the operator's rules, one at a time, and see that the scenarios notice
 campaign: ## Play random walks of faults on the local control plane for half an hour
-demo lab test-lab test-lab-further test-lab-full selftest campaign:
-	$(MAKE) -C lab $@
+demo lab test-replacement test-lab-failures test-lab-sources test-lab test-lab-further test-lab-full selftest campaign:
+	@$(MAKE) --no-print-directory -C lab $@

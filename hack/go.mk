@@ -1,7 +1,7 @@
 # How both Makefiles call Go. The build cache goes by the flags, so all targets use the same ones.
-# docs/performance.md says what they save.
 
 GO ?= go
+ROOT := $(dir $(lastword $(MAKEFILE_LIST)))..
 
 # Kubernetes' modules are most of the first build. The image is built with LIBRARY_FLAGS empty.
 LIBRARY_FLAGS ?= '-gcflags=k8s.io/...=-l -dwarf=false'
@@ -10,3 +10,9 @@ export GOFLAGS
 
 # Most runs of the compiler end before they have used 300 MiB, so they need not collect garbage.
 GO_BUILD := GOGC=off GOMEMLIMIT=2GiB $(GO) build
+# Follows `$(GO_BUILD) -v`.
+PROGRESS := 2>&1 | $(ROOT)/hack/progress.sh
+
+# Used as `$(GO_TEST) PACKAGES | $(REPORT)`. The linters run vet; here it would analyse all libraries once more.
+GO_TEST := $(GO) test -vet=off -json
+REPORT := $(GO) -C $(ROOT) run ./hack/testreport

@@ -9,7 +9,7 @@ include ../hack/go.mk
 
 .PHONY: help
 help: ## Print the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-15s %s\n", $$1, $$2 }' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-18s %s\n", $$1, $$2 }' Makefile
 
 .PHONY: build
 build: command ## Build the command etcdlab into ../bin and the parts it runs into ../bin/lab
@@ -17,8 +17,13 @@ build: command ## Build the command etcdlab into ../bin and the parts it runs in
 
 .PHONY: command
 command:
-	@echo 'building etcdlab: about 40 seconds the first time, with downloads'
-	$(GO_BUILD) -o ../bin/etcdlab ./cmd/etcdlab
+	@echo 'building etcdlab'
+	@$(GO_BUILD) -v -ldflags -w -o ../bin/etcdlab ./cmd/etcdlab $(PROGRESS)
+
+# Listing the packages downloads just the modules that have them. If that fails, the build tries again and says why.
+.PHONY: download
+download:
+	@$(GO) list -deps -tags kubernetes ./cmd/... tool >/dev/null 2>&1 || true
 
 .PHONY: lab
 lab: operator command ## Start the lab with the operator and watch it
@@ -33,15 +38,16 @@ lint: ## Check the sources of the lab's modules
 
 .PHONY: test
 test: ## Run the tests that start nothing
-	$(GO) test -short $$($(GO) list ./... | grep -v /selftest$$)
+	$(GO_TEST) -short $$($(GO) list ./... | grep -v /selftest$$) | $(REPORT)
 	@# It reads the operator's sources, of which the test cache knows nothing.
-	$(GO) test -count=1 ./internal/scenarios/selftest
+	$(GO_TEST) -count=1 ./internal/scenarios/selftest | $(REPORT)
 
 # One lab can run at a time, hence one scenario and one test package after the
 # other. SEED plays the same choices again.
 SEED ?= 1
 FULL_SEEDS ?= 1 2 3
-# With more in SHORT, .ci/run would exceed its hour on a new machine.
+# `make test` plays the first of SHORT, and `make test-ci` the others. With more,
+# .ci/run would exceed its hour on a new machine.
 # REPEATED is played with every one of FULL_SEEDS, the others with SEED.
 SHORT := replace-one dead-host restore
 FURTHER := operator-killed rotate-signer replace-three-at-once learner-host-dies two-drains-no-deadlock two-voters-left-no-drain \
@@ -52,13 +58,30 @@ REPEATED := replace-one replace-created-first replace-three-at-once dead-host le
 operator:
 	$(MAKE) -C .. build
 
-.PHONY: demo
-demo: operator build ## Install a cluster and replace a machine under load, watch it, and judge what happened
-	../bin/etcdlab run --brief replace-one
+.PHONY: operator-only
+operator-only:
+	@$(MAKE) -C .. build-operator
 
-.PHONY: test-lab
-test-lab: operator build lint test ## Check the sources, run the tests that start nothing, and play the short scenarios with the operator
+.PHONY: demo
+demo: ## Replace a machine under load, watch it, and judge what happened
+	@echo '[1/3] the operator; the modules of the lab are downloaded meanwhile'
+	@$(MAKE) --no-print-directory -j2 download operator-only
+	@echo '[2/3] the lab: Kubernetes, etcd and the Machine controllers'
+	@$(MAKE) --no-print-directory build
+	@echo '[3/3] a replacement'
+	../bin/etcdlab run --brief replace-created-first
+
+.PHONY: test-lab test-lab-sources test-replacement test-lab-failures
+test-lab: operator build test-lab-sources ## Check the sources, run the tests that start nothing, and play the short scenarios with the operator
 	../bin/etcdlab run --seed $(SEED) $(SHORT)
+
+test-lab-sources: lint test
+
+test-replacement: operator build
+	../bin/etcdlab run --brief --seed $(SEED) $(firstword $(SHORT))
+
+test-lab-failures: operator build
+	../bin/etcdlab run --seed $(SEED) $(filter-out $(firstword $(SHORT)),$(SHORT))
 
 .PHONY: test-lab-further
 test-lab-further: operator build ## Play further situations that the operator must carry through

@@ -25,7 +25,7 @@ var levels = []level{
 	{title: "small worlds", long: true, args: []string{"-test.short"}, packages: func(all []string, _ string) []string {
 		return keep(all, func(p string) bool { return within(p, "test/exhaustive") })
 	}},
-	{title: "model", long: true, args: []string{"-test.short", "-test.run=^TestModel$"}, packages: func(all []string, _ string) []string {
+	{title: "model", long: true, args: []string{"-test.run=^TestModel$"}, env: []string{"ALL_WORLDS=1"}, packages: func(all []string, _ string) []string {
 		return keep(all, func(p string) bool { return within(p, "test/model") })
 	}},
 }

@@ -1,6 +1,7 @@
 package exhaustive
 
 import (
+	"os"
 	"runtime"
 	"runtime/debug"
 	"sync"
@@ -22,7 +23,7 @@ type family struct {
 	each func(visit func(w *world) bool)
 	// unknownEvery: in every how manieth world each single fact is made unknown (invariant I4).
 	unknownEvery uint64
-	// shortEvery: every how manieth world is decided under -short. It shares no factor with the sizes of the dimensions that
+	// shortEvery: every how manieth world is decided by default. It shares no factor with the sizes of the dimensions that
 	// a family crosses, or some of their values would be left out.
 	shortEvery uint64
 }
@@ -83,9 +84,9 @@ func (f *family) work(c *checker, next *atomic.Uint64, found *violations, short 
 func TestSmallWorlds(t *testing.T) {
 	// Decisions leave garbage and keep nothing, so collecting it rarely costs little memory and saves time.
 	defer debug.SetGCPercent(debug.SetGCPercent(800))
-	short := testing.Short()
+	short := testing.Short() || os.Getenv("ALL_WORLDS") == "" && !full
 	if short {
-		t.Log("this is the subset that -short asks for: a part of the worlds of each family; the count is not judged")
+		t.Log("this is a part of the worlds of each family, so their count is not judged; `make test-exhaustive` decides all")
 	}
 	found := &violations{}
 	checkers := make([]*checker, runtime.GOMAXPROCS(0))

@@ -15,13 +15,32 @@ import (
 
 // The least number of states that count as an exploration; worlds that have shrunk show less than they say.
 const (
-	leastStates     = 1_000_000
-	leastStatesFull = 5_000_000
+	leastStatesSmall = 100_000
+	leastStates      = 1_000_000
+	leastStatesFull  = 5_000_000
 )
 
-// TestModel explores the default worlds. Besides the invariants, every move must have been taken and every rule have
+// smallWorlds names the default worlds that take a few seconds at most, one or two of each kind.
+var smallWorlds = []string{
+	"everything, any two", "a link that stays cut, and drains", "a host with a cut link is replaced",
+	"a late call, a deletion and a drain", "a single node gets two more", "five shrink to three", "a deletion and a migration",
+	"a drain, a revision, a failed installer pod", "lost data of two, one after the other or both",
+	"defragmentations of all, and a drain", "a deletion and a drain", "a deletion with API servers",
+	"two deletions in their order", "a dead host whose address is used again", "a deletion and an unreadable fact", "an arbiter",
+}
+
+// TestModel explores the small worlds, or with ALL_WORLDS all default worlds.
+// Then, besides the invariants, every move must have been taken and every rule have
 // decided somewhere: a rule that never decides, or an event that never happens, has not been tested.
 func TestModel(t *testing.T) {
+	if os.Getenv("ALL_WORLDS") == "" {
+		worlds := slices.DeleteFunc(defaultWorlds(), func(w *world) bool { return !slices.Contains(smallWorlds, w.name) })
+		if len(worlds) != len(smallWorlds) {
+			t.Fatalf("found %d worlds for the %d names in smallWorlds", len(worlds), len(smallWorlds))
+		}
+		checkPurposes(t, exploreAll(t, worlds, leastStatesSmall)[0])
+		return
+	}
 	explored := exploreAll(t, defaultWorlds(), leastStates)
 	checkTaken(t, explored)
 	checkCited(t, explored)

@@ -42,6 +42,7 @@ func oneLossOfData(w *world) { w.granted[dataLoss] = 1 }
 // model; from where it ends, the state in which all is well must be in reach without a further fault. A failure prints the
 // seed, and the shortest walk that still fails.
 func TestWalk(t *testing.T) {
+	chooseWalks(t)
 	for _, w := range walkWorlds() {
 		t.Run(w.name, func(t *testing.T) {
 			e := newExaminer(w, realCores())
