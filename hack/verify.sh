@@ -99,11 +99,19 @@ check_alerts() {
 # Links and anchors in the documentation resolve.
 check_links() { "$GO" test -count=1 ./test/docs; }
 
-# Subcommands, flags, make targets and exported names of earlier releases are still there.
+# Subcommands, flags, make targets and exported names of earlier releases are still there. With -trimpath, which make sets,
+# the tree of the release shares the compiled libraries with this one.
 check_released() {
-	"$GO" build -o "$scratch/bin/" ./cmd/... &&
-		"$GO" build -C lab -o "$scratch/bin/" ./cmd/etcdlab &&
-		"$GO" run ./hack/released "$scratch"/bin/*
+	local commit
+	commit=$(<hack/released/commit.txt) || return 1
+	git cat-file -e "$commit^{commit}" || {
+		echo "the last release, $commit, is not in this clone: run git fetch --unshallow"
+		return 1
+	}
+	mkdir "$scratch/release" && git archive "$commit" | tar -xC "$scratch/release" &&
+		"$GO" build -ldflags '-s -w' -o "$scratch/bin/" ./cmd/... &&
+		"$GO" build -C lab -ldflags '-s -w' -o "$scratch/bin/" ./cmd/etcdlab &&
+		"$GO" run ./hack/released --release "$scratch/release" "$scratch"/bin/*
 }
 
 check_size() {

@@ -1,6 +1,6 @@
-// Command released fails if something that a release offered is gone: a subcommand, a flag, a make target, or an exported Go
-// name of pkg with its signature. It compares a source tree and its binaries with released.txt, and needs no git history.
+// Command released fails if something that a release offered is gone. It compares subcommands, flags and make targets with
+// released.txt, and the Go names of pkg with the tree of the commit in commit.txt, using apidiff.
 //
-//	go run ./hack/released BINARY...          # check
-//	go run ./hack/released --add BINARY...    # at a release: add what it offers to the list
+//	go run ./hack/released --release DIRECTORY BINARY...   # check; hack/verify.sh runs this
+//	go run ./hack/released --add BINARY...                 # add to released.txt; hack/release.sh runs this
 package main
