@@ -31,7 +31,7 @@ func leaveCommand() *cobra.Command {
 		RunE: func(command *cobra.Command, _ []string) error {
 			client := etcdclient.New(etcdclient.Config{TLS: files})
 			defer client.Close()
-			c.Peers = leave.PeersOf(files, hostFolderInPod)
+			c.Peers = new(leave.PeersOf(files, hostFolderInPod))
 			return leave.Run(command.Context(), client, c)
 		},
 	}

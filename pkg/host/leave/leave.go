@@ -1,6 +1,7 @@
 package leave
 
 import (
+	"cmp"
 	"context"
 	"strconv"
 	"time"
@@ -20,7 +21,8 @@ type Config struct {
 	Revision, Manifest string
 	// Serve is how long etcd goes on if another revision replaces the pod. The kubelet would take 10 s to start that one anyway.
 	Serve time.Duration
-	Peers Peers
+	// Peers may be nil. It is a pointer so that Config stays comparable.
+	Peers *Peers
 }
 
 // Run returns when etcd may be stopped.
@@ -28,7 +30,7 @@ func Run(ctx context.Context, client *etcdclient.Client, c Config) error {
 	served := time.After(c.Serve)
 	handing, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	_, err := c.Peers.HandOver(handing, client, c.Endpoint)
+	_, err := cmp.Or(c.Peers, &Peers{}).HandOver(handing, client, c.Endpoint)
 	own, unknown := strconv.Atoi(c.Revision)
 	next, missing := install.ReadRevision(c.Manifest)
 	if unknown != nil || missing != nil || next == own {

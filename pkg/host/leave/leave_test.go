@@ -58,7 +58,7 @@ func TestAMemberServesOnOnlyWhileItsNextPodIsWaitedFor(t *testing.T) {
 					cluster.Kill(t, list.Members[test.down].ID)
 				}
 				c := Config{Endpoint: cluster.Endpoints()[test.member], Revision: test.own, Manifest: filepath.Join(t.TempDir(), "etcd-pod.yaml"), Serve: serve}
-				c.Peers = Peers{HostFolder: t.TempDir(), Links: func(context.Context, []etcdclient.Member) (links []facts.Link) {
+				c.Peers = &Peers{HostFolder: t.TempDir(), Links: func(context.Context, []etcdclient.Member) (links []facts.Link) {
 					for i, from := range list.Members {
 						for j, to := range list.Members {
 							links = append(links, facts.Link{From: from.ID, To: to.ID, Reaches: facts.Known([2]int{i, j} != test.cut)})
