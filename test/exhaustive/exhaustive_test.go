@@ -81,10 +81,13 @@ func (f *family) work(c *checker, next *atomic.Uint64, found *violations, short 
 	})
 }
 
+// subset reports whether only a part of the worlds is decided, as by a plain `go test`.
+func subset() bool { return testing.Short() || os.Getenv("ALL_WORLDS") == "" && !full }
+
 func TestSmallWorlds(t *testing.T) {
 	// Decisions leave garbage and keep nothing, so collecting it rarely costs little memory and saves time.
 	defer debug.SetGCPercent(debug.SetGCPercent(800))
-	short := testing.Short() || os.Getenv("ALL_WORLDS") == "" && !full
+	short := subset()
 	if short {
 		t.Log("this is a part of the worlds of each family, so their count is not judged; `make test-exhaustive` decides all")
 	}

@@ -15,13 +15,17 @@ import (
 
 // TestHolds decides small worlds without a hold, with one on the etcd resource, and with one on each Node (rule R20).
 func TestHolds(t *testing.T) {
+	stride := 11
+	if subset() {
+		stride = 101
+	}
 	var b builder
 	worlds, delayed, overridden := 0, 0, 0
 	for _, f := range []family{revisions(), deaths(), membersWithoutData(), promotions()} {
 		number := 0
 		f.each(func(w *world) bool {
 			// A prime stride reaches every value of every dimension.
-			if number++; number%11 != 0 {
+			if number++; number%stride != 0 {
 				return true
 			}
 			worlds++
