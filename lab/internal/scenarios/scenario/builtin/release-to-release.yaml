@@ -1,9 +1,9 @@
 name: release-to-release
-about: The first release installs a cluster and takes a backup. The present build upgrades it under load and restores that backup, and then the first release comes back.
+about: The last release installs a cluster and takes a backup. The present build upgrades it under load and restores that backup, and then the last release comes back.
 control-planes: 3
 operator-pod: true
 bootstrap: true
-release: 75dd7b18
+release: 7cec858d
 load: {clients: 6, writes: 200}
 min-voters: 1
 deadline: 30m
@@ -26,7 +26,7 @@ steps:
         cmp "$$host/root/etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member" "$$(dirname "$$(readlink bin/etcdctl)")/$$1" || exit
       done
       END
-      bash hosts-have release-75dd7b18/etcd-member
+      bash hosts-have release-7cec858d/etcd-member
 - assert: {name: one member is away at a time in the upgrade, that: healthyVoters >= 2}
 - operator: {do: stop}
 - run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
@@ -41,8 +41,8 @@ steps:
 - wait: {until: 'healthyVoters == 3 and revision > 100 and all(revisions, .current == revision and .target == 0)', within: 10m}
 - run:
     command: [sh, -c, 'kubectl get configmaps > restored && grep before-the-backup restored && ! grep after-the-backup restored']
-# The backup has the Deployment of the first release, so the restore has undone the upgrade.
-- run: {command: [bash, hosts-have, release-75dd7b18/etcd-member], within: 6m}
+# The backup has the Deployment of the last release, so the restore has undone the upgrade.
+- run: {command: [bash, hosts-have, release-7cec858d/etcd-member], within: 6m}
 - assert: {name: one member is away at a time after the restore, that: healthyVoters >= 2}
 - operator: {do: stop}
 - run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
@@ -58,7 +58,7 @@ steps:
 - run:
     command: [sh, -c, 'test "$$(kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision})" -gt "$$(cat revision)"']
     within: 2m
-- run: {command: [bash, hosts-have, release-75dd7b18/etcd-member], within: 6m}
+- run: {command: [bash, hosts-have, release-7cec858d/etcd-member], within: 6m}
 - sleep: {for: 10s}
 - wait:
     until: healthyVoters == 3 and all(revisions, .current == revision and .target == 0) and operator("Progressing").status == "False"
