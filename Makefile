@@ -39,6 +39,14 @@ build-operator:
 	@echo 'building the operator'
 	@$(GO_BUILD) -v -ldflags '-w -X $(VERSION_VARIABLE)=$(VERSION)' -o bin/ ./cmd/cluster-etcd-operator $(PROGRESS)
 
+.PHONY: sample
+sample: ## Build the plugin, and explain a sample must-gather in which a Machine is stuck in Deleting
+	@echo 'building the plugin'
+	@$(GO_BUILD) -v -ldflags '-X $(VERSION_VARIABLE)=$(VERSION)' -o bin/ ./cmd/oc-etcd $(PROGRESS)
+	@$(GO_BUILD) -v -o bin/tools/ ./test/explain/write $(PROGRESS)
+	@rm -rf bin/sample && bin/tools/write S1 bin/sample
+	bin/oc-etcd explain --from-dir bin/sample
+
 # What `make image` builds, and with which tool. IMAGE_FLAGS can set the Dockerfile's BUILDER_IMAGE and BASE_IMAGE.
 IMAGE ?= cluster-etcd-operator
 IMAGE_BUILDER ?= $(firstword $(shell command -v podman buildah docker))
@@ -56,6 +64,17 @@ dist: export PLATFORMS := $(PLATFORMS)
 dist: export DIST_URL := $(DIST_URL)
 dist: ## Write archives of oc-etcd for PLATFORMS, checksums and a krew manifest into dist/ (minutes for each platform)
 	@GO=$(GO) VERSION_VARIABLE=$(VERSION_VARIABLE) hack/dist.sh
+
+.PHONY: release
+release: ## Check, record, build and tag the release VERSION; see docs/dev/releasing.md
+	@GO=$(GO) hack/release.sh '$(if $(filter command line,$(origin VERSION)),$(VERSION))'
+
+# It is no dependency of the module, and no part of CI, because its database is on the internet.
+GOVULNCHECK ?= golang.org/x/vuln/cmd/govulncheck@v1.10.0
+.PHONY: vulncheck
+vulncheck: ## Look for known vulnerabilities in the code that the binaries call, with govulncheck
+	GOBIN='$(CURDIR)/bin/tools' $(GO) install $(GOVULNCHECK)
+	bin/tools/govulncheck ./cmd/...
 
 .PHONY: verify
 verify: ## Run every static check, list all failures at the end

@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"flag"
 	"fmt"
 	"io/fs"
 	"os"
@@ -16,6 +17,7 @@ import (
 
 var (
 	repository = os.DirFS("../..")
+	product    = []string{"cmd", "internal", "pkg"}
 
 	fenced  = regexp.MustCompile("(?ms)^[ \t]*```.*?^[ \t]*```")
 	code    = regexp.MustCompile("`[^`\n]*`")
@@ -75,22 +77,34 @@ func resolves(t *testing.T, tree fs.FS, target string) bool {
 		})
 }
 
-// brokenLinks returns "page: target" for each relative link that leads nowhere. Links in code are examples.
+// links returns the relative links of a page, as written and as paths from the root. Links in code are examples.
+func links(t *testing.T, tree fs.FS, page string) (written, full []string) {
+	t.Helper()
+	text := code.ReplaceAllString(fenced.ReplaceAllString(read(t, tree, page), ""), "")
+	for _, match := range link.FindAllStringSubmatch(text, -1) {
+		target := match[1] + match[2]
+		fromRoot := path.Join(path.Dir(page), target)
+		switch target[0] {
+		case '#':
+			fromRoot = page + target
+		case '/':
+			fromRoot = target[1:]
+		}
+		if !strings.Contains(target, ":") {
+			written, full = append(written, target), append(full, fromRoot)
+		}
+	}
+	return written, full
+}
+
+// brokenLinks returns "page: target" for each relative link that leads nowhere.
 func brokenLinks(t *testing.T, tree fs.FS) (broken []string) {
 	t.Helper()
 	for _, page := range filesIn(t, tree, []string{"."}, ".md") {
-		text := code.ReplaceAllString(fenced.ReplaceAllString(read(t, tree, page), ""), "")
-		for _, match := range link.FindAllStringSubmatch(text, -1) {
-			target := match[1] + match[2]
-			full := path.Join(path.Dir(page), target)
-			switch target[0] {
-			case '#':
-				full = page + target
-			case '/':
-				full = target[1:]
-			}
-			if !strings.Contains(target, ":") && !resolves(t, tree, full) {
-				broken = append(broken, page+": "+target)
+		written, full := links(t, tree, page)
+		for i := range full {
+			if !resolves(t, tree, full[i]) {
+				broken = append(broken, page+": "+written[i])
 			}
 		}
 	}
@@ -119,18 +133,43 @@ func TestBrokenLinksAreFound(t *testing.T) {
 	}
 }
 
+const releasedLinks = "test/docs/testdata/released-links.txt"
+
+var record = flag.Bool("record", false, "add the present pages and links to "+releasedLinks+", at a release")
+
 // Alerts in running clusters, and copies of earlier documentation, still carry these links.
 func TestReleasedLinksResolve(t *testing.T) {
-	for target := range strings.FieldsSeq(read(t, repository, "test/docs/testdata/released-links.txt")) {
+	released := strings.Fields(read(t, repository, releasedLinks))
+	for _, target := range released {
 		if !resolves(t, repository, target) {
 			t.Errorf("%s was released and leads nowhere: keep the file, or add <a id=...></a> to the new heading", target)
 		}
 	}
+	if !*record {
+		return
+	}
+	for _, page := range filesIn(t, repository, []string{"."}, ".md") {
+		_, full := links(t, repository, page)
+		released = append(append(released, page), full...)
+	}
+	for _, name := range codeFiles(t) {
+		released = append(released, mention.FindAllString(read(t, repository, name), -1)...)
+	}
+	// Links to code are no promise.
+	released = slices.DeleteFunc(released, func(target string) bool { return !strings.Contains(target, ".md") })
+	slices.Sort(released)
+	if err := os.WriteFile("../../"+releasedLinks, []byte(strings.Join(slices.Compact(released), "\n")+"\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func codeFiles(t *testing.T) []string {
+	t.Helper()
+	return filesIn(t, repository, append([]string{"bindata", "hack", "lab", "manifests"}, product...), ".go", ".gohtml", ".sh", ".yaml")
 }
 
 func TestPagesThatCodeAndAlertsNameExist(t *testing.T) {
-	roots := []string{"bindata", "cmd", "hack", "lab", "manifests", "pkg"}
-	for _, name := range filesIn(t, repository, roots, ".go", ".gohtml", ".sh", ".yaml") {
+	for _, name := range codeFiles(t) {
 		for _, target := range mention.FindAllString(read(t, repository, name), -1) {
 			if !resolves(t, repository, target) {
 				t.Errorf("%s names %s, which leads nowhere", name, target)

@@ -9,13 +9,12 @@ import (
 
 func TestTheReferenceNamesWhatTheCodeHas(t *testing.T) {
 	for name, test := range map[string]struct {
-		root    string
 		pattern string
 		pages   []string
 	}{
-		"subcommands":                  {"cmd", `\bUse: +"([a-z-]+)`, []string{"commands.md"}},
-		"annotations, labels and keys": {"pkg", `"(etcd\.openshift\.io/[a-z-]+)"`, []string{"annotations.md", "file-formats.md"}},
-		"codes of hosts":               {"pkg/decide/facts", `HostCode = "(\w+)"`, []string{"file-formats.md"}},
+		"subcommands":                  {`\bUse: +"([a-z-]+)`, []string{"commands.md"}},
+		"annotations, labels and keys": {`"(etcd\.openshift\.io/[a-z-]+)"`, []string{"annotations.md", "file-formats.md"}},
+		"codes of hosts":               {`HostCode = "(\w+)"`, []string{"file-formats.md"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var text string
@@ -23,7 +22,7 @@ func TestTheReferenceNamesWhatTheCodeHas(t *testing.T) {
 				text += read(t, repository, "docs/"+page)
 			}
 			pattern, found := regexp.MustCompile(test.pattern), 0
-			for _, file := range filesIn(t, repository, []string{test.root}, ".go") {
+			for _, file := range filesIn(t, repository, product, ".go") {
 				for _, match := range pattern.FindAllStringSubmatch(read(t, repository, file), -1) {
 					found++
 					if !regexp.MustCompile("`" + regexp.QuoteMeta(match[1]) + "[` =]").MatchString(text) {
@@ -32,7 +31,7 @@ func TestTheReferenceNamesWhatTheCodeHas(t *testing.T) {
 				}
 			}
 			if found == 0 {
-				t.Errorf("nothing in %s matches %s", test.root, pattern)
+				t.Errorf("nothing in %s matches %s", product, pattern)
 			}
 		})
 	}
