@@ -17,7 +17,7 @@ const reasonsHead = `# Reasons
 
 A Reason is a stable word for what the operator does or waits for. Conditions, events, metrics and explanations show it with the sentences below. A finding that lasts longer than its deadline turns Degraded; one that says "at once" is Degraded as soon as it is found.
 
-In the sentences, *subject* is the member, node or Machine that the finding is about, *other* the one that it depends on; *have* and *need* are numbers. A last resort destroys something, so it is shown only when a quorum is healthy, the state of every member is known, and no healthy member is affected ([R9.7](rules.md#r9-7)).
+In the sentences, *subject* is the member, node or Machine that the finding is about, *other* the one that it depends on; *have* and *need* are numbers. In commands they stand in angle brackets. The operator fills them in: a real message has a node name or a revision number there. A last resort destroys something, so it is shown only when a quorum is healthy, the state of every member is known, and no healthy member is affected ([R9.7](rules.md#r9-7)).
 `
 
 // render returns the text of reasonsFile.
@@ -38,7 +38,7 @@ func render(entries []reason.Entry) string {
 var placeholders = strings.NewReplacer("{subject}", "*subject*", "{other}", "*other*", "{have}", "*have*", "{need}", "*need*", "|", `\|`)
 
 // inCommands are the placeholders within a command, where Markdown has no emphasis.
-var inCommands = strings.NewReplacer("{subject}", "SUBJECT", "{other}", "OTHER", "{have}", "HAVE", "{need}", "NEED", "|", `\|`)
+var inCommands = strings.NewReplacer("{subject}", "<subject>", "{other}", "<other>", "{have}", "<have>", "{need}", "<need>", "|", `\|`)
 
 func readable(template string) string {
 	parts := strings.Split(template, "`")
