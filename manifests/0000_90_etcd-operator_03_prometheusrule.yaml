@@ -236,7 +236,7 @@ spec:
       labels: {severity: info, namespace: openshift-etcd}
       annotations: &quota
         summary: The database of etcd on node {{ $labels.node }} has {{ $value | humanizePercentage }} of its quota.
-        description: Delete unneeded objects, or raise the quota. A full database rejects writes.
+        description: Delete unneeded objects. A full database rejects writes.
         runbook: docs/alerts.md#etcddatabasequotalowspace
     - alert: etcdDatabaseQuotaLowSpace
       expr: max by (node) (etcd_mvcc_db_total_size_in_bytes{job="etcd"} / etcd_server_quota_backend_bytes{job="etcd"}) > 0.75
