@@ -19,8 +19,8 @@ func main() {
 	}
 	root := &cobra.Command{Use: "etcd-member", Short: "Runs an etcd member on its host", SilenceUsage: true}
 	root.AddCommand(startCommand(), healthCommand(), metricsCommand(), leaveCommand(), tryCommand(), installCommand(), pruneCommand(), backupCommand(),
-		installBinaryCommand(), wakeCommand(), acceptingCopies(restoreCommand()), quorumRestoreCommand(), undoCommand(),
-		acceptingCopies(keysCommand()), listBackupsCommand(), disableCommand(), startNowCommand(), readdressCommand(), compareCommand())
+		installBinaryCommand(), wakeCommand(), restoreCommand(), quorumRestoreCommand(), undoCommand(),
+		keysCommand(), listBackupsCommand(), disableCommand(), startNowCommand(), readdressCommand(), compareCommand())
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, os.Interrupt)
 	defer stop()
 	if err := root.ExecuteContext(ctx); err != nil {

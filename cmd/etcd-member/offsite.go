@@ -3,10 +3,8 @@ package main
 import (
 	"encoding/json"
 	"os"
-	"os/signal"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -17,31 +15,16 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 )
 
-// originAnnotation has the location of the off-site copy while a command runs with its temporary directory.
-const originAnnotation = "origin"
-
-// acceptingCopies lets a command whose argument is a backup's directory take an off-site copy as well.
-func acceptingCopies(command *cobra.Command) *cobra.Command {
-	options := offsite.Options{Settings: filepath.Join(resources, offsite.HostDirectory), Progress: os.Stdout}
+// takingBackup completes a command whose argument is a backup.
+func takingBackup(command *cobra.Command, options *offsite.Options) *cobra.Command {
+	options.Settings = filepath.Join(resources, offsite.HostDirectory)
 	options.AddFlags(command.Flags())
-	command.Long = strings.TrimSpace(command.Long + `
-In place of the directory, name an off-site copy: s3://BUCKET/PREFIX for the newest, the URL of an object, or a downloaded file.`)
-	run := command.RunE
-	command.RunE = func(command *cobra.Command, arguments []string) error {
-		if !offsite.IsCopy(arguments[0]) {
-			return run(command, arguments)
-		}
-		// As for the restore itself, a lost SSH connection does not stop it.
-		signal.Ignore(syscall.SIGHUP, syscall.SIGPIPE)
-		folder := backups
-		if data, err := command.Flags().GetString("data-dir"); err == nil {
-			folder = filepath.Clean(data) + "-auto-backup"
-		}
-		return backup.WithCopy(command.Context(), folder, arguments[0], options, func(directory, location string) error {
-			command.Annotations = map[string]string{originAnnotation: location}
-			return run(command, []string{directory})
-		})
-	}
+	command.Args = cobra.ExactArgs(1)
+	command.Long += `
+
+BACKUP is a directory, whose newest backup is taken, or a snapshot file. It may be packed with tar, zip, gzip, bzip2, zstd
+or xz, or encrypted with age. It can also be an off-site copy: s3://BUCKET/PREFIX for the newest, the URL of an object, or
+a downloaded file.`
 	return command
 }
 

@@ -25,18 +25,18 @@ import (
 const hostFolder = resources + "/etcd-host"
 
 func restoreCommand() *cobra.Command {
-	return restoring(restore.Config{OneMember: os.Getenv("ETCD_ETCDCTL_RESTORE") != ""}, &cobra.Command{
-		Use:   "restore FOLDER",
-		Short: "Restore etcd on this host from the newest backup in a directory",
-		Long: `Restore etcd on this host from the newest backup in a directory. The operator re-adds the other members.
+	c := &restore.Config{OneMember: os.Getenv("ETCD_ETCDCTL_RESTORE") != ""}
+	return takingBackup(restoring(c, &cobra.Command{
+		Use:   "restore BACKUP",
+		Short: "Restore etcd on this host from a backup",
+		Long: `Restore etcd on this host from a backup. The operator re-adds the other members.
 The backup is first checked and restored beside the current data. Only then is etcd stopped; its old data is kept.
 It can be interrupted at any time and run again.`,
-		Args: cobra.ExactArgs(1),
-	})
+	}), &c.Fetch)
 }
 
 func quorumRestoreCommand() *cobra.Command {
-	return restoring(restore.Config{}, &cobra.Command{
+	return restoring(&restore.Config{}, &cobra.Command{
 		Use:   "quorum-restore",
 		Short: "Recover from permanent quorum loss with the data on this host",
 		Long: `Recover from permanent quorum loss with the data on this host. The operator re-adds the other members.
@@ -46,7 +46,7 @@ Run it on the host with the latest data. It works like a restore, and can be int
 }
 
 func undoCommand() *cobra.Command {
-	return restoring(restore.Config{Undo: true}, &cobra.Command{
+	return restoring(&restore.Config{Undo: true}, &cobra.Command{
 		Use:   "undo-restore [DIRECTORY]",
 		Short: "Roll back to the data that this host had before the last restore",
 		Long: `Roll back to the data that this host had before the last restore. The operator re-adds the other members.
@@ -57,7 +57,7 @@ It works like a restore: the current data is kept, so running it twice undoes th
 }
 
 // restoring completes the command for a restore. Its argument is the folder with the backup.
-func restoring(c restore.Config, command *cobra.Command) *cobra.Command {
+func restoring(c *restore.Config, command *cobra.Command) *cobra.Command {
 	c.End, c.Now, c.Out = wake.EndEtcd, time.Now, os.Stdout
 	var yes bool
 	command.RunE = func(command *cobra.Command, arguments []string) error {
@@ -74,12 +74,12 @@ func restoring(c restore.Config, command *cobra.Command) *cobra.Command {
 		// It goes on if the connection to the host is lost, and nobody reads what it says.
 		signal.Ignore(syscall.SIGHUP, syscall.SIGPIPE)
 		for _, folder := range arguments {
-			c.Backup, c.Origin = folder, command.Annotations[originAnnotation]
+			c.Backup = folder
 		}
 		if !yes && term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stdout.Fd())) {
 			c.Confirm = func(ctx context.Context) error { return confirm(ctx, os.Stdin, os.Stdout) }
 		}
-		return restore.Run(command.Context(), c)
+		return restore.Run(command.Context(), *c)
 	}
 	flags := command.Flags()
 	addTLS(flags, &c.TLS)
@@ -114,14 +114,20 @@ func confirm(ctx context.Context, in io.Reader, out io.Writer) error {
 }
 
 func keysCommand() *cobra.Command {
-	return &cobra.Command{
-		Use:   "restore-encryption-keys DIRECTORY",
+	c := restore.Config{DataDirectory: dataDirectory, Out: os.Stdout}
+	return takingBackup(&cobra.Command{
+		Use:   "restore-encryption-keys BACKUP",
 		Short: "Add the encryption keys of a backup to this host's API server, and restart it",
-		Args:  cobra.ExactArgs(1),
+		Long: `Add the encryption keys of a backup to this host's API server, and RESTART THE API SERVER.
+It keeps writing with its present key, so the current data stays readable. Run it on each control-plane host, one at a
+time, when a restore asks for it.`,
 		RunE: func(command *cobra.Command, arguments []string) error {
-			return restore.AddKeys(command.Context(), arguments[0], resources, wake.EndAPIServer, os.Stdout)
+			// As for a restore, a lost SSH connection does not stop it.
+			signal.Ignore(syscall.SIGHUP, syscall.SIGPIPE)
+			c.Backup = arguments[0]
+			return c.AddKeys(command.Context(), resources, wake.EndAPIServer)
 		},
-	}
+	}, &c.Fetch)
 }
 
 func startNowCommand() *cobra.Command {

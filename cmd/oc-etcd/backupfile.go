@@ -12,21 +12,20 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
-	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 const backupHelp = `
 
 A backup is a directory that this operator or the stock one wrote, a snapshot file, or an s3:// address. It may be packed
-with tar, gzip, zstd or xz, or encrypted with age. It is never changed, and no cluster is needed.`
+with tar, zip, gzip, bzip2, zstd or xz, or encrypted with age. It is never changed, and no cluster is needed.`
 
 // opener opens a backup with the flags of a command. The caller closes it.
 type opener func(location string) (*backupfile.Backup, error)
 
 // readingBackups completes a command that reads backups. A signal cancels it, so that no decrypted copy stays behind.
 func readingBackups(command *cobra.Command, run func(ctx context.Context, open opener, arguments []string) error) *cobra.Command {
-	var options offsite.Options
+	var options backupfile.Options
 	options.AddFlags(command.Flags())
 	command.Long += backupHelp
 	command.RunE = func(command *cobra.Command, arguments []string) error {
@@ -41,10 +40,7 @@ func readingBackups(command *cobra.Command, run func(ctx context.Context, open o
 			b, err := backupfile.Open(ctx, location, options)
 			if err == nil && b.Manifest != nil && b.Manifest.Doubt != "" {
 				fmt.Fprintf(options.Progress, "WARNING: %s may be stale: %s.\n",
-					b.Name, keyspace.Printable(reason.Finding{Reason: reason.Reason(b.Manifest.Doubt)}.Message()))
-			}
-			if err == nil && !b.Sealed {
-				fmt.Fprintf(options.Progress, "WARNING: %s does not end with a hash, so damage can go unnoticed.\n", b.Name)
+					b.Name(), keyspace.Printable(reason.Finding{Reason: reason.Reason(b.Manifest.Doubt)}.Message()))
 			}
 			return b, err
 		}, arguments)

@@ -2,9 +2,12 @@ package main
 
 import (
 	"archive/tar"
+	"archive/zip"
 	"bytes"
 	"compress/gzip"
 	"crypto/sha256"
+	"encoding/base64"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -19,6 +22,8 @@ import (
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
 	"github.com/ulikunitz/xz"
+	"go.etcd.io/bbolt"
+	"golang.org/x/crypto/nacl/secretbox"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
@@ -58,6 +63,14 @@ func (files fileSet) mapFS() fstest.MapFS {
 func (files fileSet) tar(t *testing.T) []byte {
 	var out bytes.Buffer
 	archive := tar.NewWriter(&out)
+	check(t, archive.AddFS(files.mapFS()))
+	check(t, archive.Close())
+	return out.Bytes()
+}
+
+func (files fileSet) zip(t *testing.T) []byte {
+	var out bytes.Buffer
+	archive := zip.NewWriter(&out)
 	check(t, archive.AddFS(files.mapFS()))
 	check(t, archive.Close())
 	return out.Bytes()
@@ -133,6 +146,11 @@ func TestEveryFormOfABackupGivesTheSameResult(t *testing.T) {
 		"left":              {"left/snapshot.db": snapshot, "left/" + archiveFile: archive},
 		"bare":              {"bare": snapshot},
 		"a.tgz":             {"a.tgz": packed(t, whole.tar(t), withGzip)},
+		"a.zip":             {"a.zip": whole.zip(t)},
+		"zipped":            {"zipped/" + snapshotFile + ".zip": fileSet{"etcd-snapshot": snapshot}.zip(t), "zipped/" + archiveFile: archive, "zipped/" + manifestFile: manifest},
+		"other.tar":         {"other.tar": fileSet{"README": []byte("a"), "in/etcd-2026.db.gz": packed(t, snapshot, withGzip)}.tar(t)},
+		"host.tar":          {"host.tar": fileSet{"a/db": snapshotOf(t), "b/db": snapshotOf(t), "c/" + snapshotFile: snapshot}.tar(t)},
+		"windows":           {"windows/" + snapshotFile: snapshot, "windows/" + archiveFile: archive, "windows/" + manifestFile: append([]byte("\ufeff"), manifest...)},
 		"db.zst":            {"db.zst": packed(t, snapshot, func(w io.Writer) (io.WriteCloser, error) { return zstd.NewWriter(w) })},
 		"db.xz":             {"db.xz": packed(t, snapshot, func(w io.Writer) (io.WriteCloser, error) { return xz.NewWriter(w) })},
 		".": {
@@ -167,18 +185,22 @@ func TestVerifyNamesWhatIsWrong(t *testing.T) {
 	check(t, err)
 	zipped := packed(t, snapshot, withGzip)
 	for want, files := range map[string]fileSet{
-		"its hash is wrong":       {snapshotFile: flipped(snapshot, len(snapshot)/2)},
-		"cut off or converted":    {snapshotFile: snapshot[:len(snapshot)-100]},
-		"a restore would refuse":  {snapshotFile: pages},
-		"the database is damaged": {snapshotFile: append(broken, sum[:]...)},
-		"not an etcd snapshot":    {snapshotFile: nil},
-		"unexpected EOF":          {snapshotFile: zipped[:len(zipped)-9]},
-		"but the manifest says":   {snapshotFile: snapshotOf(t, "other"), archiveFile: archive, manifestFile: manifest},
-		"is not beside":           {snapshotFile: snapshot, manifestFile: manifest},
-		"invalid checksum":        {snapshotFile: snapshot, archiveFile: flipped(archive, len(archive)-6)},
-		"its manifest says 7":     {snapshotFile: snapshot, archiveFile: archive, manifestFile: bytes.Replace(manifest, []byte(":2,"), []byte(":7,"), 1)},
-		"one of them (b, a)":      {"a/" + snapshotFile: snapshot, "b/" + snapshotFile: snapshot},
-		"there is no snapshot_":   {},
+		"its hash is wrong":                    {snapshotFile: flipped(snapshot, len(snapshot)/2)},
+		"cut off or converted":                 {snapshotFile: snapshot[:len(snapshot)-100]},
+		"a restore would refuse":               {snapshotFile: pages},
+		"the database is damaged":              {snapshotFile: append(broken, sum[:]...)},
+		"not an etcd snapshot":                 {snapshotFile: nil},
+		"unexpected EOF":                       {snapshotFile: zipped[:len(zipped)-9]},
+		"but the manifest says":                {snapshotFile: snapshotOf(t, "other"), archiveFile: archive, manifestFile: manifest},
+		"is not beside":                        {snapshotFile: snapshot, manifestFile: manifest},
+		"invalid checksum":                     {snapshotFile: snapshot, archiveFile: flipped(archive, len(archive)-6)},
+		"its manifest says 7":                  {snapshotFile: snapshot, archiveFile: archive, manifestFile: bytes.Replace(manifest, []byte(":2,"), []byte(":7,"), 1)},
+		"one of them (b, a)":                   {"a/" + snapshotFile: snapshot, "b/" + snapshotFile: snapshot},
+		"the archive of static pods":           {snapshotFile: snapshot, archiveFile: nil},
+		"both 1/snapshot.db and 2/snapshot.db": {"snapshot.db.gz": fileSet{"1/snapshot.db": snapshot, "2/snapshot.db": snapshot}.tar(t)},
+		"several databases (a, b)":             {"snapshot.db.zip": fileSet{"a": snapshot, "b": snapshot}.zip(t)},
+		"has no etcd snapshot":                 {"snapshot.db.zip": fileSet{"a": archive}.zip(t)},
+		"there is no snapshot_":                {},
 		"the key of --identity": {
 			snapshotFile + ".age": packed(t, snapshot, func(w io.Writer) (io.WriteCloser, error) { return age.Encrypt(w, other.Recipient()) }),
 		},
@@ -191,7 +213,7 @@ func TestVerifyNamesWhatIsWrong(t *testing.T) {
 }
 
 func TestRecoverRefusesWrongUsage(t *testing.T) {
-	for _, arguments := range []string{"-n shop", "--from a", "--from a cm/", "--from a /b", "--from a cm/a cm/b"} {
+	for _, arguments := range []string{"-n shop", "--from a", "--from a cm/", "--from a /b", "--from a cm/a b", "--from a cm cm/b", "--from a cm,"} {
 		if status, out, log := runAmong(t, nil, strings.Fields("recover "+arguments)...); status != 2 || out != "" {
 			t.Errorf("%s: status %d\n%s%s", arguments, status, out, log)
 		}
@@ -207,6 +229,75 @@ func TestDiffListsWhatTheEarlierBackupWouldUndo(t *testing.T) {
 	status, out, log = runAmong(t, files, "diff", "late", "early")
 	if status != 0 || !strings.Contains(log, "is the later one") || !strings.Contains(out, "return  configmaps") {
 		t.Errorf("status %d\n%s%s", status, out, log)
+	}
+}
+
+func TestDiffWarnsOfBackupsOfDifferentClusters(t *testing.T) {
+	files := fileSet{}
+	for _, uid := range []string{"a", "b"} {
+		files[uid] = snapshotWith(t, map[string]string{"/registry/namespaces/kube-system": `{"metadata":{"uid":"` + uid + `"}}`})
+	}
+	for other, warns := range map[string]bool{"a": false, "b": true} {
+		if status, _, log := runAmong(t, files, "diff", "a", other); status != 0 || strings.Contains(log, "different clusters") != warns {
+			t.Errorf("a and %s: status %d\n%s", other, status, log)
+		}
+	}
+}
+
+func snapshotWith(t *testing.T, values map[string]string) []byte {
+	path := filepath.Join(t.TempDir(), "db")
+	snapshottest.Write(t, path, func(put func(key, value string)) {
+		for key, value := range values {
+			put(key, value)
+		}
+	})
+	content, err := os.ReadFile(path)
+	check(t, err)
+	return content
+}
+
+func TestRecoverWarnsOfAWrongFreeListAndVerifyRefusesIt(t *testing.T) {
+	path, pages := filepath.Join(t.TempDir(), "db"), snapshotOf(t, "hello")
+	check(t, os.WriteFile(path, pages[:len(pages)-sha256.Size], 0o600))
+	// Opening it stores the list.
+	db, err := bbolt.Open(path, 0o600, nil)
+	check(t, err)
+	pages, err = os.ReadFile(path)
+	check(t, errors.Join(err, db.View(func(tx *bbolt.Tx) error {
+		for id := range int(tx.Size()) / os.Getpagesize() {
+			if page, _ := tx.Page(id); page.Type == "freelist" {
+				const count = 10
+				pages[id*os.Getpagesize()+count]--
+			}
+		}
+		return nil
+	}), db.Close()))
+	sum := sha256.Sum256(pages)
+	files := fileSet{"db": append(pages, sum[:]...)}
+	if status, out, log := runAmong(t, files, "recover", "--from=db", "-nshop"); status != 0 || !strings.Contains(out, "hello") ||
+		!strings.Contains(log, "objects may be missing") {
+		t.Errorf("recover: status %d\n%s%s", status, out, log)
+	}
+	if status, out, log := runAmong(t, files, "verify", "db"); status != 1 || !strings.Contains(log, "the database is damaged") {
+		t.Errorf("verify: status %d\n%s%s", status, out, log)
+	}
+}
+
+func TestRecoverTakesTheKeysOfABareSnapshotFromAFile(t *testing.T) {
+	var secret [32]byte
+	var nonce [24]byte
+	sealed := secretbox.Seal(nonce[:], []byte(`{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"data":{"a":"hello"}}`), &nonce, &secret)
+	files := fileSet{
+		"db":     snapshotWith(t, map[string]string{"/registry/configmaps/shop/a": "k8s:enc:secretbox:v1:1:" + string(sealed)}),
+		"config": fmt.Appendf(nil, `resources: [providers: [secretbox: {keys: [{name: "1", secret: %q}]}]]`, base64.StdEncoding.EncodeToString(secret[:])),
+	}
+	for flag, want := range map[string]string{
+		"--secrets": "use --encryption-config", "--encryption-config=config": "a: hello",
+		"--encryption-config=db": "is not an EncryptionConfiguration", "--encryption-config=": "read --encryption-config",
+	} {
+		if _, out, log := runAmong(t, files, "recover", "--from=db", "-nshop", flag); !strings.Contains(out+log, want) {
+			t.Errorf("%s: want %q in\n%s%s", flag, want, out, log)
+		}
 	}
 }
 

@@ -19,21 +19,25 @@ from backup EARLIER. It compares keys and revisions, so both must be backups of 
 	}
 	all := command.Flags().Bool("all", false, "name every object, including events and leases")
 	return readingBackups(command, func(ctx context.Context, open opener, arguments []string) error {
-		var keys [2]keyspace.Revisions
-		var revisions [2]int64
+		keys := [2]keyspace.Revisions{{}, {}}
+		var contents [2]keyspace.Contents
 		for i, location := range arguments {
 			b, err := open(location)
 			if err != nil {
 				return err
 			}
-			keys[i], revisions[i], err = keyspace.Read(ctx, b.Snapshot, command.ErrOrStderr())
+			contents[i], err = b.Read(ctx, keys[i].Add)
 			if b.Close(); err != nil {
 				return err
 			}
 		}
-		if revisions[0] > revisions[1] {
+		switch first, second := contents[0], contents[1]; {
+		case first.SystemUID != second.SystemUID && first.SystemUID != "" && second.SystemUID != "":
+			fmt.Fprintf(command.ErrOrStderr(), "WARNING: these are backups of different clusters (kube-system has UID %q and %q), "+
+				"so their revisions cannot be compared.\n", first.SystemUID, second.SystemUID)
+		case first.Revision > second.Revision:
 			fmt.Fprintf(command.ErrOrStderr(), "WARNING: the first backup is the later one (revision %d against %d).\n",
-				revisions[0], revisions[1])
+				first.Revision, second.Revision)
 		}
 		return keyspace.Compare(keys[0], keys[1]).Print(command.OutOrStdout(), *all)
 	})

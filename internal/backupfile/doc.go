@@ -1,9 +1,12 @@
-// Package backupfile opens a backup on an administrator's machine, wherever it is and however it was packed.
+// Package backupfile is the only code that finds, chooses, unpacks and checks a backup. A restore and `oc etcd verify`
+// both call Open and Check, so they agree on which backup is meant and on whether it is intact.
 //
-// It never changes the backup. What it has to decrypt or unpack goes into a private temporary directory.
+// It never changes the backup. What it has to fetch, decrypt or unpack goes into a private directory.
 //
-//	open.go    finds the files of a backup
-//	unpack.go  removes encryption and compression
-//	check.go   checks the hashes, and reads the encryption keys
-//	list.go    the list of backups that commands print
+//	find.go     the names of a backup's files, and which backup in a directory is the newest
+//	open.go     opens a directory, a file or an off-site copy
+//	unpack.go   removes encryption, compression, tar and zip
+//	check.go    the hashes, the database and the manifest
+//	archive.go  the archive of static pods, and the encryption keys in it
+//	list.go     the list of backups that commands print
 package backupfile

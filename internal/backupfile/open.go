@@ -1,17 +1,12 @@
 package backupfile
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
-	"slices"
-	"strings"
 	"sync"
 
 	"filippo.io/age"
@@ -20,158 +15,95 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 )
 
-var snapshotName = regexp.MustCompile(`^snapshot_(.*)\.db(\.(age|gz|zst|xz))*$`)
+// Options say how a backup is opened.
+type Options struct {
+	offsite.Options
+	// Scratch makes an empty private directory, and is called only if one is needed. The default is one in TMPDIR.
+	Scratch func() (directory string, remove func(), err error)
+}
 
-// Backup is a backup whose snapshot matches its hashes.
+// Backup is a backup that was chosen. Nothing is known of its contents before Check or Read.
 type Backup struct {
-	// Name is the snapshot's file name, safe for a terminal. Snapshot is the path of its plain form.
-	Name, Snapshot string
-	// Sealed is false for a copy of a member's database, which does not end with a hash as a snapshot does.
-	Sealed bool
-	// Manifest is nil for a bare snapshot, and for a backup of the stock operator.
-	Manifest *Manifest
-	// Scratch is a private directory, which Close removes.
-	Scratch string
+	Found
+	// Origin is the exact location of the off-site copy that it was fetched from; empty for any other.
+	Origin string
+	// Database is the path of the snapshot's plain form, once Check or Read has returned without an error.
+	Database string
 
-	// directory has the backup's files, whose names contain stamp.
-	directory, stamp string
-	identities       func() ([]age.Identity, error)
-	log              io.Writer
-	removals         []func()
+	options    Options
+	identities func() ([]age.Identity, error)
+	scratch    string
+	remove     func()
 }
 
-// Manifest is the part of backup_NAME.json that a backup is checked against.
-type Manifest struct {
-	Doubt    string
-	Revision int64
-	Keys     int
-	Files    map[string]file
-}
-
-type file struct {
-	Bytes  int64
-	SHA256 string
-}
-
-// Open opens a directory, a file or an s3:// address. The caller closes the Backup. Its temporary files are also removed
-// as soon as ctx is canceled, so that they do not depend on a caller that is blocked.
-func Open(ctx context.Context, location string, o offsite.Options) (*Backup, error) {
-	scratch, err := os.MkdirTemp("", "oc-etcd-")
-	if err != nil {
-		return nil, fmt.Errorf("%w: set TMPDIR to a directory with room for the backup", err)
+// Open opens a directory, a file or an s3:// address. The caller closes the Backup.
+func Open(ctx context.Context, location string, o Options) (*Backup, error) {
+	if o.Progress = cmp.Or(o.Progress, io.Discard); o.Scratch == nil {
+		o.Scratch = func() (string, func(), error) { return temporary(ctx) }
 	}
-	b := &Backup{Scratch: scratch, identities: sync.OnceValues(o.Identities), log: o.Progress}
-	b.removeLater(ctx, scratch)
-	if offsite.IsCopy(location) {
-		if location, err = offsite.FetchTemp(ctx, location, o); err == nil {
-			b.removeLater(ctx, location)
-		}
-	}
-	if err == nil {
-		err = b.find(ctx, location)
-	}
-	if err == nil {
-		err = b.checkSnapshot(ctx)
-	}
-	if err != nil {
+	b := &Backup{options: o, identities: sync.OnceValues(o.Identities)}
+	if err := b.find(ctx, location); err != nil {
 		b.Close()
 		return nil, err
 	}
 	return b, nil
 }
 
-func (b *Backup) removeLater(ctx context.Context, directory string) {
+// temporary also removes its directory as soon as ctx is canceled, since the caller may be blocked.
+func temporary(ctx context.Context) (string, func(), error) {
+	directory, err := os.MkdirTemp("", "oc-etcd-")
+	if err != nil {
+		return "", nil, fmt.Errorf("%w: set TMPDIR to a directory with room for the backup", err)
+	}
 	remove := func() { _ = os.RemoveAll(directory) }
 	stop := context.AfterFunc(ctx, remove)
-	b.removals = append(b.removals, func() { stop() }, remove)
+	return directory, func() { stop(); remove() }, nil
 }
 
-// Close removes the temporary files.
+// Scratch returns a private directory, which Close removes.
+func (b *Backup) Scratch() (_ string, err error) {
+	if b.remove == nil {
+		b.scratch, b.remove, err = b.options.Scratch()
+	}
+	return b.scratch, err
+}
+
+// Close removes the temporary files. It may be called again.
 func (b *Backup) Close() {
-	for _, remove := range b.removals {
-		remove()
+	if b.remove != nil {
+		b.remove()
+		b.remove = nil
 	}
 }
 
-func (b *Backup) find(ctx context.Context, path string) error {
-	info, err := os.Stat(path)
-	if err == nil && info.IsDir() {
-		path, err = b.newestIn(path)
-	}
-	if err != nil {
-		return err
-	}
-	b.directory, b.Name = filepath.Dir(path), keyspace.Printable(filepath.Base(path))
-	if b.Snapshot, err = b.unpack(ctx, path); err != nil {
-		return fmt.Errorf("read %s: %w", path, err)
-	}
-	if info, err := os.Stat(b.Snapshot); err == nil && info.IsDir() {
-		if strings.HasPrefix(path, b.Scratch) {
-			return fmt.Errorf("%s is an archive, not a snapshot", b.Name)
-		}
-		if err := b.find(ctx, b.Snapshot); err != nil {
-			return fmt.Errorf("read the archive %s: %w", path, err)
-		}
-		return nil
-	}
-	found := snapshotName.FindStringSubmatch(filepath.Base(path))
-	if found == nil {
-		return nil
-	}
-	b.stamp = found[1]
-	manifest := filepath.Join(b.directory, "backup_"+b.stamp+".json")
-	text, err := os.ReadFile(manifest)
-	if err == nil {
-		err = json.Unmarshal(text, &b.Manifest)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("read %s: %w; copy it again, or move it away to go on without it", manifest, err)
-	}
-	return nil
-}
+// Name returns the snapshot's file name, safe for a terminal.
+func (f Found) Name() string { return keyspace.Printable(f.Snapshot) }
 
-// newestIn returns the snapshot with the latest name in a directory, and its plain form if there are several.
-func (b *Backup) newestIn(directory string) (string, error) {
-	entries, err := os.ReadDir(directory)
-	if err != nil {
-		return "", err
-	}
-	var snapshots, stamps, below []string
-	for _, entry := range entries {
-		if found := snapshotName.FindStringSubmatch(entry.Name()); found != nil && !slices.Contains(stamps, found[1]) {
-			snapshots, stamps = append(snapshots, entry.Name()), append(stamps, found[1])
-		} else if inside, _ := fs.Glob(os.DirFS(filepath.Join(directory, entry.Name())), "snapshot_*.db*"); len(inside) > 0 {
-			below = slices.Insert(below, 0, entry.Name())
+func (b *Backup) find(ctx context.Context, location string) (err error) {
+	path := location
+	if offsite.IsCopy(location) {
+		if path, err = b.Scratch(); err == nil {
+			b.Origin, err = offsite.Fetch(ctx, location, path, b.options.Options)
+		}
+	} else if _, err = os.Stat(path); err != nil {
+		return fmt.Errorf("there is no backup: %w; name a backup's directory, or a file", err)
+	} else if !isDirectory(path) && !snapshotName.MatchString(filepath.Base(path)) {
+		// Only its content tells a snapshot from an archive with a whole backup.
+		if path, err = b.unpack(ctx, path); !isDirectory(path) {
+			b.Database = path
 		}
 	}
 	switch {
-	// The stock restore script leaves this name.
-	case len(snapshots) == 0 && slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == "snapshot.db" }):
-		return filepath.Join(directory, "snapshot.db"), nil
-	case len(snapshots) == 0 && len(below) > 0:
-		return "", fmt.Errorf("%s has a directory for each backup: name one of them (%s)", directory, keyspace.Some(below, 5))
-	case len(snapshots) == 0:
-		return "", fmt.Errorf("there is no snapshot_*.db in %s: name a backup's directory, or the snapshot file itself", directory)
+	case err != nil:
+	case isDirectory(path):
+		b.Found, err = newestIn(path, b.options.Progress)
+	default:
+		b.Found, err = list(filepath.Dir(location)).beside(filepath.Base(location))
 	}
-	newest := snapshots[len(snapshots)-1]
-	if len(snapshots) > 1 {
-		fmt.Fprintf(b.log, "Using %s, the newest of %d backups. Name a snapshot file to use another.\n",
-			keyspace.Printable(newest), len(snapshots))
-	}
-	return filepath.Join(directory, newest), nil
+	return err
 }
 
-// archive returns the path of the archive of static pods; empty if there is none. Beside a snapshot that was renamed,
-// it is the only one in the directory.
-func (b *Backup) archive() string {
-	entries, _ := os.ReadDir(b.directory)
-	prefix := "static_kuberesources_"
-	if b.stamp != "" {
-		prefix += b.stamp + ".tar"
-	}
-	entries = slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return !strings.HasPrefix(e.Name(), prefix) })
-	if len(entries) == 0 || len(entries) > 1 && b.stamp == "" {
-		return ""
-	}
-	return filepath.Join(b.directory, entries[0].Name())
+func isDirectory(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"syscall"
@@ -86,7 +87,7 @@ func send(only string) error {
 }
 
 func checkPages(tx *bbolt.Tx) error {
-	if err := <-tx.Check(); err != nil {
+	if err := verdict(tx.Check()); err != nil {
 		return err
 	}
 	// Check accepts a page that extends past the end of the database.
@@ -101,6 +102,19 @@ func checkPages(tx *bbolt.Tx) error {
 				return fmt.Errorf("page %d is too long", page.ID)
 			}
 		}
+	}
+	return nil
+}
+
+// verdict waits for the result of bbolt's check. The checker also closes its channel when it panics, a moment before the
+// panic kills the process. So the check has passed only once no goroutine is left in bbolt.
+func verdict(problems <-chan error) error {
+	if err := <-problems; err != nil {
+		return err
+	}
+	stacks := make([]byte, 1<<20)
+	for bytes.Contains(stacks[:runtime.Stack(stacks, true)], []byte("go.etcd.io/bbolt.")) {
+		time.Sleep(time.Millisecond)
 	}
 	return nil
 }

@@ -14,9 +14,11 @@ import (
 
 // Member is an entry of the bucket "members". etcd lists its members in the same form on its peer port.
 type Member struct {
-	ID       uint64
-	Name     string
-	PeerURLs []string
+	ID         uint64   `json:"id"`
+	Name       string   `json:"name,omitempty"`
+	PeerURLs   []string `json:"peerURLs"`
+	ClientURLs []string `json:"clientURLs,omitempty"`
+	Learner    bool     `json:"isLearner,omitempty"`
 }
 
 // Members returns the members that a database lists.

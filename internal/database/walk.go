@@ -28,6 +28,11 @@ type Visitor func(bucket string, key, value []byte) error
 // Walk checks the structure of a database, and visits each key of each bucket in order.
 func Walk(ctx context.Context, path string, visit Visitor) error { return walk(ctx, path, "", visit) }
 
+// WalkChanges visits the bucket "key" without checking the structure first. It fails only on damage that it runs into.
+func WalkChanges(ctx context.Context, path string, visit Visitor) error {
+	return walk(ctx, path, "key", visit)
+}
+
 func walk(ctx context.Context, path, bucket string, visit Visitor) error {
 	file, err := os.Open(path)
 	if err != nil {

@@ -10,13 +10,47 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 )
 
-// Request says what to recover. Without a Namespace, Type must be cluster-scoped.
+// Request says what to recover. Without a Namespace, the Targets must be cluster-scoped; without Targets, it is all of it.
 type Request struct {
 	Namespace string
-	// Type is spelled as for `oc get`. Name is that of one object of that type.
-	Type, Name string
+	Targets   []Target
 	// Secrets adds the Secrets to a whole namespace.
 	Secrets bool
+}
+
+// Target is a type, spelled as for `oc get`, or one object of that type.
+type Target struct{ Type, Name string }
+
+func (r Request) byName() bool { return len(r.Targets) > 0 && r.Targets[0].Name != "" }
+
+// ParseTargets reads the arguments of `oc get`: TYPE[,TYPE...] [NAME...], or TYPE/NAME...
+func ParseTargets(arguments []string) (targets []Target, err error) {
+	if len(arguments) > 0 && !strings.Contains(arguments[0], "/") {
+		for resource := range strings.SplitSeq(arguments[0], ",") {
+			if len(arguments) == 1 {
+				targets = append(targets, Target{Type: resource})
+			}
+			for _, name := range arguments[1:] {
+				targets = append(targets, Target{resource, name})
+			}
+		}
+	} else {
+		for _, argument := range arguments {
+			resource, name, _ := strings.Cut(argument, "/")
+			targets = append(targets, Target{resource, name})
+		}
+	}
+	named := len(arguments) > 1 || strings.Contains(strings.Join(arguments, ""), "/")
+	if slices.ContainsFunc(targets, func(t Target) bool { return t.Type == "" || named && t.Name == "" || strings.Contains(t.Name, "/") }) {
+		return nil, fmt.Errorf("%q is neither TYPE[,TYPE...] [NAME...] nor TYPE/NAME...", strings.Join(arguments, " "))
+	}
+	return targets, nil
+}
+
+// categoryAll has the built-in types that `oc get all` lists.
+var categoryAll = []string{
+	"pods", "replicationcontrollers", "services", "daemonsets", "deployments", "replicasets", "statefulsets", "cronjobs", "jobs",
+	"horizontalpodautoscalers", "deploymentconfigs", "buildconfigs", "builds", "imagestreams", "routes",
 }
 
 var shortNames = map[string]string{
@@ -25,7 +59,7 @@ var shortNames = map[string]string{
 	"is": "imagestreams", "limits": "limitranges", "netpol": "networkpolicies", "no": "nodes", "ns": "namespaces",
 	"pdb": "poddisruptionbudgets", "po": "pods", "pv": "persistentvolumes", "pvc": "persistentvolumeclaims",
 	"quota": "resourcequotas", "rc": "replicationcontrollers", "rs": "replicasets", "sa": "serviceaccounts",
-	"sc": "storageclasses", "sts": "statefulsets", "svc": "services",
+	"project": "namespaces", "projects": "namespaces", "sc": "storageclasses", "sts": "statefulsets", "svc": "services",
 }
 
 // choose returns the keys that the request names, or an error that says what the backup has instead.
@@ -52,12 +86,40 @@ func (r *recovery) choose() ([]keyspace.Key, error) {
 		return nil, fmt.Errorf("the backup has no namespace %q; the closest names are: %s. If it was deleted before "+
 			"this backup, use an earlier one", r.Namespace, closest(r.Namespace, namespaces))
 	}
-	if r.Type == "" {
+	if len(r.Targets) == 0 {
 		return all, nil
+	}
+	var chosen []keyspace.Key
+	for _, t := range r.Targets {
+		keys, err := r.match(t, byType, where)
+		if err != nil {
+			return nil, err
+		}
+		chosen = append(chosen, keys...)
+	}
+	slices.SortFunc(chosen, compareKeys)
+	return slices.Compact(chosen), nil
+}
+
+func (r *recovery) match(t Target, byType map[string][]keyspace.Key, where string) ([]keyspace.Key, error) {
+	var keys []keyspace.Key
+	if strings.EqualFold(t.Type, "all") && t.Name == "" {
+		for resource := range byType {
+			var categories []any
+			if crd := r.definition(resource); crd != nil {
+				categories, _ = crd.field("spec", "names", "categories").([]any)
+			}
+			if slices.Contains(categoryAll, resource) || slices.Contains(categories, "all") {
+				keys = append(keys, byType[resource]...)
+			}
+		}
+	}
+	if len(keys) > 0 {
+		return keys, nil
 	}
 	var matches []string
 	for resource, keys := range byType {
-		if slices.Contains(r.spellings(keys[0]), strings.ToLower(r.Type)) {
+		if slices.Contains(r.spellings(keys[0]), strings.ToLower(t.Type)) {
 			matches = append(matches, resource)
 		}
 	}
@@ -66,23 +128,23 @@ func (r *recovery) choose() ([]keyspace.Key, error) {
 		matches = matches[i : i+1]
 	}
 	if slices.Sort(matches); len(matches) > 1 {
-		return nil, fmt.Errorf("type %q is ambiguous: name one of %s", r.Type, strings.Join(matches, ", "))
+		return nil, fmt.Errorf("type %q is ambiguous: name one of %s", t.Type, strings.Join(matches, ", "))
 	}
 	if len(matches) == 0 {
 		return nil, fmt.Errorf("the backup has no objects of type %q %s; the closest types are: %s",
-			r.Type, where, closest(r.Type, slices.Collect(maps.Keys(byType))))
+			t.Type, where, closest(t.Type, slices.Collect(maps.Keys(byType))))
 	}
-	keys := byType[matches[0]]
-	if r.Name == "" {
+	keys = byType[matches[0]]
+	if t.Name == "" {
 		return keys, nil
 	}
 	var names []string
 	for _, k := range keys {
-		if names = append(names, k.Name); k.Name == r.Name {
+		if names = append(names, k.Name); k.Name == t.Name {
 			return []keyspace.Key{k}, nil
 		}
 	}
-	return nil, fmt.Errorf("the backup has no %s/%s %s; the closest names are: %s", matches[0], r.Name, where, closest(r.Name, names))
+	return nil, fmt.Errorf("the backup has no %s/%s %s; the closest names are: %s", matches[0], t.Name, where, closest(t.Name, names))
 }
 
 // spellings returns the names that `oc get` takes for the type of an object.

@@ -7,49 +7,30 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
+	"strings"
 
 	"golang.org/x/crypto/nacl/secretbox"
-	"sigs.k8s.io/yaml"
-)
 
-// encrypted matches what an API server puts before an encrypted value: the provider, and the name of the key.
-var encrypted = regexp.MustCompile(`^k8s:enc:([^:]{1,20}):v[12]:([^:]{1,256}):`)
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
+)
 
 var (
 	errKMS   = errors.New("encrypted by a KMS, whose key is not in any backup; only a restore of the cluster can read it")
-	errNoKey = errors.New("put the backup's own static_kuberesources_*.tar.gz beside the snapshot")
+	errNoKey = errors.New("put the backup's own static_kuberesources_*.tar.gz beside the snapshot, or use --encryption-config")
 )
 
 // keyring maps "provider:name" to secrets. Each API server numbers its keys from 1, so a name can have several.
 type keyring map[string][][]byte
 
-// add takes the keys of an EncryptionConfiguration.
-func (r keyring) add(text []byte) error {
-	var config struct {
-		Resources []struct {
-			Providers []map[string]struct {
-				Keys []struct{ Name, Secret string }
-			}
+func (r keyring) add(keys []backupfile.Key) {
+	for _, key := range keys {
+		secret := fromBase64(key.Secret)
+		if !slices.ContainsFunc(r[key.Name], func(known []byte) bool { return bytes.Equal(known, secret) }) {
+			r[key.Name] = append(r[key.Name], secret)
 		}
 	}
-	if err := yaml.Unmarshal(text, &config); err != nil {
-		return err
-	}
-	for _, resource := range config.Resources {
-		for _, providers := range resource.Providers {
-			for provider, settings := range providers {
-				for _, key := range settings.Keys {
-					name, secret := provider+":"+key.Name, fromBase64(key.Secret)
-					if !slices.ContainsFunc(r[name], func(known []byte) bool { return bytes.Equal(known, secret) }) {
-						r[name] = append(r[name], secret)
-					}
-				}
-			}
-		}
-	}
-	return nil
 }
 
 func fromBase64(text string) []byte {
@@ -59,17 +40,17 @@ func fromBase64(text string) []byte {
 
 // read decrypts and decodes the value of an etcd key.
 func (r keyring) read(key, value []byte) (*object, error) {
-	found := encrypted.FindSubmatch(value)
-	if found == nil {
+	name, data := keyspace.Encrypted(value)
+	if name == "" {
 		return decode(value)
 	}
-	provider, name := string(found[1]), string(found[1])+":"+string(found[2])
+	provider, _, _ := strings.Cut(name, ":")
 	if provider == "kms" {
 		return nil, errKMS
 	}
 	err := fmt.Errorf("encrypted with key %s, which was not found; %w", name, errNoKey)
 	for _, secret := range r[name] {
-		plain := decrypt(provider, secret, key, value[len(found[0]):])
+		plain := decrypt(provider, secret, key, data)
 		// aescbc does not authenticate, so only the result tells a wrong key from the right one.
 		if !bytes.HasPrefix(plain, protobufMagic) && !bytes.HasPrefix(plain, cborMagic) && !bytes.HasPrefix(plain, []byte(`{"`)) {
 			continue

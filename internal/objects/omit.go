@@ -29,7 +29,7 @@ func (r *recovery) omitKey(k keyspace.Key) string {
 	case slices.Contains(remadeTypes, k.Type),
 		k.Type == "configmaps" && (k.Name == "kube-root-ca.crt" || k.Name == "openshift-service-ca.crt"):
 		return remade
-	case k.Type == "secrets" && !r.Secrets && r.Type == "":
+	case k.Type == "secrets" && !r.Secrets && len(r.Targets) == 0:
 		return unasked
 	}
 	return ""

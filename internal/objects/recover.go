@@ -69,7 +69,7 @@ func (r *recovery) note(sentence, name string) {
 // Recover writes the objects of a request as YAML. If some cannot be read, it writes the others and returns an error.
 func Recover(ctx context.Context, from Source, request Request, out io.Writer) (err error) {
 	r := &recovery{Request: request, uids: map[string]bool{}, notes: map[string]*list{}}
-	if r.store, _, err = load(ctx, from, r.needs); err != nil {
+	if r.store, err = load(ctx, from, r.needs); err != nil {
 		return err
 	}
 	defer r.close()
@@ -116,7 +116,7 @@ func (r *recovery) needs(k keyspace.Key, c database.Change) bool {
 // plan returns the keys to print, in order: those that are not left out, and the cluster-scoped objects that they need.
 func (r *recovery) plan(ctx context.Context, chosen []keyspace.Key, step *progress.Step) (keys []keyspace.Key) {
 	for k := range r.live {
-		if r.Name == "" && k.Namespace == r.Namespace && ctx.Err() == nil {
+		if !r.byName() && k.Namespace == r.Namespace && ctx.Err() == nil {
 			if o, err := r.get(k); err == nil {
 				r.uids[string(o.GetUID())] = true
 			}
@@ -124,7 +124,7 @@ func (r *recovery) plan(ctx context.Context, chosen []keyspace.Key, step *progre
 		}
 	}
 	needed := map[keyspace.Key]bool{}
-	if namespace := (keyspace.Key{Type: "namespaces", Name: r.Namespace}); r.Type == "" && r.has(namespace) {
+	if namespace := (keyspace.Key{Type: "namespaces", Name: r.Namespace}); len(r.Targets) == 0 && r.has(namespace) {
 		chosen = append(chosen, namespace)
 	}
 	slices.SortFunc(chosen, compareKeys)
@@ -143,7 +143,7 @@ func (r *recovery) plan(ctx context.Context, chosen []keyspace.Key, step *progre
 				needed[volume] = true
 			}
 		}
-		if crd := (keyspace.Key{Type: crds, Name: k.Type}); r.Type == "" && r.has(crd) {
+		if crd := (keyspace.Key{Type: crds, Name: k.Type}); len(r.Targets) == 0 && r.has(crd) {
 			needed[crd] = true
 		}
 	}
@@ -171,7 +171,7 @@ func (r *recovery) has(k keyspace.Key) bool {
 
 // admit returns an object that is to be printed, or notes why it is not. One that was asked for by name always is.
 func (r *recovery) admit(k keyspace.Key) *object {
-	if r.Name != "" {
+	if r.byName() {
 		return r.read(k)
 	}
 	var o *object

@@ -80,16 +80,17 @@ func TestANamespaceComesInOrderAndWithoutWhatControllersMake(t *testing.T) {
 	}
 	w.recover(Request{Namespace: "shop"}).want(t, strings.Replace(all, " Secret/mine", "", 1), unasked+": secrets (4)")
 
-	for request, want := range map[Request]string{
-		{Type: "svc"}: "Service/front Service/outside", {Type: "Deployment.apps"}: "Deployment/web", {Type: "wi"}: "Widget/blue",
-		{Type: "widgets.example.com"}: "Widget/blue", {Type: "secrets"}: "Secret/mine",
-		{Type: "secret", Name: "password"}: "Secret/password", {Type: "job", Name: "migrate"}: "Job/migrate",
+	for arguments, want := range map[string]string{
+		"svc": "Service/front Service/outside", "Deployment.apps": "Deployment/web", "wi": "Widget/blue",
+		"widgets.example.com": "Widget/blue", "secrets": "Secret/mine", "secret/password": "Secret/password", "job migrate": "Job/migrate",
+		"deploy,secret,deploy": "Secret/mine Deployment/web", "secret password mine": "Secret/mine Secret/password",
+		"job/migrate secret/mine": "Secret/mine Job/migrate", "all": "Service/front Service/outside Deployment/web StatefulSet/db Pod/orphan",
 	} {
-		request.Namespace = "shop"
-		w.recover(request).want(t, want)
+		w.recover(asking(t, "shop", arguments)).want(t, want)
 	}
-	w.recover(Request{Type: "crd", Name: "unused.example.com"}).want(t, "CustomResourceDefinition/unused.example.com")
-	w.recover(Request{Namespace: "shop", Type: "rs"}).want(t, "", "all objects were left out")
+	w.recover(asking(t, "", "crd/unused.example.com")).want(t, "CustomResourceDefinition/unused.example.com")
+	w.recover(asking(t, "", "project/shop")).want(t, "Namespace/shop")
+	w.recover(asking(t, "shop", "rs")).want(t, "", "all objects were left out")
 }
 
 func TestObjectsLoseOnlyWhatBelongedToTheOldOnes(t *testing.T) {
@@ -184,7 +185,7 @@ func TestEachAPIServersKeysAreFound(t *testing.T) {
 		if got.err != nil || got.objects["Secret/db"].text("data", "password") != "YQ==" {
 			t.Errorf("%s: %v", provider, got.err)
 		}
-		w.recover(Request{Type: "oauthaccesstoken"}).want(t, "OAuthAccessToken/a")
+		w.recover(asking(t, "", "oauthaccesstoken")).want(t, "OAuthAccessToken/a")
 
 		w.put("/kubernetes.io/secrets/shop/kms", "k8s:enc:kms:v2:vault:x")
 		w.put("/kubernetes.io/secrets/shop/old", "k8s:enc:aescbc:v1:retired:x").put("/kubernetes.io/secrets/shop/old", "")
@@ -224,14 +225,23 @@ func TestAWrongNameListsNearOnes(t *testing.T) {
 		w.add("namespaces/"+name, "v1 Namespace", "", "")
 	}
 	w.put("/kubernetes.io/namespaces/gone", "")
-	for request, want := range map[Request]string{
-		{Namespace: "shpo"}:                              "closest names are: shop,",
-		{Namespace: "gone"}:                              "was deleted before this backup was taken",
-		{Namespace: "shop", Type: "confgmap"}:            "closest types are: configmaps,",
-		{Namespace: "shop", Type: "cm", Name: "setings"}: "closest names are: settings,",
-		{Namespace: "shop", Type: "widget"}:              "name one of widgets.a.example.com, widgets.b.example.com",
-		{Type: "configmaps"}:                             "is --namespace missing?",
+	for request, want := range map[[2]string]string{
+		{"shpo"}:                 "closest names are: shop,",
+		{"gone"}:                 "was deleted before this backup was taken",
+		{"shop", "cm,confgmap"}:  "closest types are: configmaps,",
+		{"shop", "cm a setings"}: "closest names are: settings,",
+		{"shop", "widget"}:       "name one of widgets.a.example.com, widgets.b.example.com",
+		{"", "configmaps"}:       "is --namespace missing?",
 	} {
-		w.recover(request).want(t, "", want)
+		w.recover(asking(t, request[0], request[1])).want(t, "", want)
+	}
+}
+
+func TestTextSurvivesBesideAMergeKey(t *testing.T) {
+	const text = "a\u0085b\u007f\u009f\u2028\ufeff\uffff \U0001f600"
+	got := newWorld(t).put("/kubernetes.io/example.com/widgets/shop/a",
+		`{"apiVersion":"a/b","kind":"W","metadata":{"name":"a"},"spec":{"<<":"`+text+`"}}`).recover(shop)
+	if got := got.objects["W/a"].text("spec", "<<"); got != text {
+		t.Errorf("got %+q", got)
 	}
 }

@@ -10,7 +10,9 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/database"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 )
@@ -19,10 +21,11 @@ const crds = "customresourcedefinitions.apiextensions.k8s.io"
 
 // Source is a backup.
 type Source struct {
-	// Snapshot is the path of the database, and Scratch a private directory.
-	Snapshot, Scratch string
-	// EncryptionConfigs are those of kube-apiserver.
-	EncryptionConfigs [][]byte
+	// Read visits the changes in the snapshot, and Scratch is a private directory.
+	Read    func(context.Context, keyspace.Visitor) (keyspace.Contents, error)
+	Scratch string
+	// Keys are those of kube-apiserver.
+	Keys []backupfile.Key
 	// Log takes progress and notes.
 	Log io.Writer
 }
@@ -32,8 +35,9 @@ type store struct {
 	file *os.File
 	size int64
 	// live says where in the file a key and its value are.
-	live map[keyspace.Key]extent
-	keys keyring
+	live     map[keyspace.Key]extent
+	keys     keyring
+	contents keyspace.Contents
 }
 
 type extent struct {
@@ -42,13 +46,13 @@ type extent struct {
 }
 
 // load reads a snapshot, and stores the values for which keep is true. The caller closes the store.
-func load(ctx context.Context, from Source, keep func(keyspace.Key, database.Change) bool) (*store, int64, error) {
+func load(ctx context.Context, from Source, keep func(keyspace.Key, database.Change) bool) (*store, error) {
 	file, err := os.CreateTemp(from.Scratch, "values-")
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
 	s := &store{file: file, live: map[keyspace.Key]extent{}, keys: keyring{}}
-	revision, err := keyspace.Walk(ctx, from.Snapshot, from.Log, func(c database.Change) error {
+	s.contents, err = from.Read(ctx, func(c database.Change) error {
 		k := keyspace.Parse(string(c.Key))
 		if kept := keep(k, c) || hasEncryptionConfig(k); c.Deleted || !kept {
 			delete(s.live, k)
@@ -63,10 +67,10 @@ func load(ctx context.Context, from Source, keep func(keyspace.Key, database.Cha
 	})
 	if err != nil {
 		s.close()
-		return nil, 0, err
+		return nil, err
 	}
 	s.loadKeys(from)
-	return s, revision, nil
+	return s, nil
 }
 
 func (s *store) close() { _ = s.file.Close() }
@@ -80,18 +84,16 @@ func hasEncryptionConfig(k keyspace.Key) bool {
 }
 
 func (s *store) loadKeys(from Source) {
-	for _, config := range from.EncryptionConfigs {
-		if err := s.keys.add(config); err != nil {
-			fmt.Fprintf(from.Log, "WARNING: cannot read the API server's encryption configuration: %s.\n", keyspace.Printable(err.Error()))
-		}
-	}
+	s.keys.add(from.Keys)
 	// A key that cannot be read here is reported with the objects that need it.
 	for k := range s.live {
 		if !hasEncryptionConfig(k) {
 			continue
 		}
 		if secret, err := s.get(k); err == nil {
-			_ = s.keys.add(fromBase64(secret.text("data", "encryption-config")))
+			var config backupfile.Encryption
+			_ = yaml.Unmarshal(fromBase64(secret.text("data", "encryption-config")), &config)
+			s.keys.add(config.Keys())
 		}
 	}
 }

@@ -29,17 +29,13 @@ func Verify(ctx context.Context, from Source) (Summary, error) {
 		live       int
 	}
 	samples := map[string]*sample{}
-	// Hashes take much less memory than keys. An object that is not encrypted has no sample.
+	// The encrypted objects, by a hash that takes much less memory than their key.
 	live, seed := map[uint64]*sample{}, maphash.MakeSeed()
-	s, revision, err := load(ctx, from, func(k keyspace.Key, c database.Change) bool {
+	s, err := load(ctx, from, func(k keyspace.Key, c database.Change) bool {
 		id := maphash.Bytes(seed, c.Key)
-		if c.Deleted {
-			delete(live, id)
-			return false
-		}
-		live[id] = nil
-		if found := encrypted.FindSubmatch(c.Value); found != nil {
-			name := keyspace.Printable(fmt.Sprintf("%s with key %s:%s", k.Type, found[1], found[2]))
+		delete(live, id)
+		if key, _ := keyspace.Encrypted(c.Value); key != "" && !c.Deleted {
+			name := keyspace.Printable(k.Type + " with key " + key)
 			if samples[name] == nil {
 				samples[name] = &sample{key: slices.Clone(c.Key), value: slices.Clone(c.Value)}
 			}
@@ -52,11 +48,9 @@ func Verify(ctx context.Context, from Source) (Summary, error) {
 	}
 	defer s.close()
 	for _, sample := range live {
-		if sample != nil {
-			sample.live++
-		}
+		sample.live++
 	}
-	summary := Summary{Revision: revision, Keys: len(live)}
+	summary := Summary{Revision: s.contents.Revision, Keys: s.contents.Keys}
 	for _, name := range slices.Sorted(maps.Keys(samples)) {
 		sample := samples[name]
 		switch _, err := s.keys.read(sample.key, sample.value); {

@@ -2,6 +2,7 @@ package objects
 
 import (
 	"bytes"
+	"context"
 	"crypto/aes"
 	"encoding/base64"
 	"fmt"
@@ -17,6 +18,8 @@ import (
 	"k8s.io/apiserver/pkg/storage/value/encrypt/secretbox"
 	"sigs.k8s.io/yaml"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
 )
 
@@ -107,8 +110,14 @@ func (w *world) add(path, versionAndKind, metadata, fields string) *world {
 
 func (w *world) source(log *strings.Builder) Source {
 	directory := w.t.TempDir()
-	from := Source{Snapshot: filepath.Join(directory, "db"), Scratch: directory, EncryptionConfigs: w.configs, Log: log}
-	snapshottest.Write(w.t, from.Snapshot, func(put func(key, value string)) {
+	path := filepath.Join(directory, "db")
+	from := Source{Scratch: directory, Log: log, Read: func(ctx context.Context, visit keyspace.Visitor) (keyspace.Contents, error) {
+		return keyspace.Walk(ctx, path, log, visit)
+	}}
+	for _, config := range w.configs {
+		from.Keys = append(from.Keys, keysIn(w.t, config)...)
+	}
+	snapshottest.Write(w.t, path, func(put func(key, value string)) {
 		for _, change := range w.changes {
 			put(change[0], change[1])
 		}
@@ -135,4 +144,17 @@ func (w *world) recover(request Request) result {
 	}
 	r.names, r.log = strings.Join(names, " "), log.String()
 	return r
+}
+
+func keysIn(t testing.TB, config []byte) []backupfile.Key {
+	var e backupfile.Encryption
+	must(t, yaml.Unmarshal(config, &e))
+	return e.Keys()
+}
+
+// asking returns the request for the arguments of `oc etcd recover`.
+func asking(t testing.TB, namespace, arguments string) Request {
+	targets, err := ParseTargets(strings.Fields(arguments))
+	must(t, err)
+	return Request{Namespace: namespace, Targets: targets}
 }

@@ -22,8 +22,8 @@ const (
 	copyFormat    = "etcd-offsite-copy/v1"
 	receiptFormat = "etcd-offsite-receipt/v1"
 
-	// signatureFile comes first in a copy, so that a forged one is refused before anything is unpacked.
-	signatureFile = "signature.json"
+	// SignatureFile comes first in a copy, so that a forged one is refused before anything is unpacked.
+	SignatureFile = "signature.json"
 	// maxSignatureBytes is far more than a statement about three files takes.
 	maxSignatureBytes = 64 << 10
 	window            = 4 << 20
@@ -107,7 +107,7 @@ func pack(to io.Writer, s statement, key string, recipients []age.Recipient) err
 	begin := func(name string, size int64) error {
 		return archive.WriteHeader(&tar.Header{Name: name, Size: size, Mode: 0o600, ModTime: now})
 	}
-	if err := begin(signatureFile, int64(len(signature))); err != nil {
+	if err := begin(SignatureFile, int64(len(signature))); err != nil {
 		return err
 	}
 	if _, err := archive.Write(signature); err != nil {

@@ -20,7 +20,8 @@ import (
 )
 
 const (
-	ageHeader     = "age-encryption.org/"
+	// AgeHeader begins a file that age has encrypted.
+	AgeHeader     = "age-encryption.org/"
 	progressBytes = 128 << 20
 )
 
@@ -98,20 +99,8 @@ func IsCopy(location string) bool {
 		return strings.HasSuffix(location, suffix)
 	}
 	defer file.Close()
-	start, _ := io.ReadAll(io.LimitReader(file, int64(len(ageHeader))))
-	return strings.HasSuffix(location, suffix) || bytes.Equal(start, []byte(ageHeader))
-}
-
-// FetchTemp is Fetch into a new private directory, which the caller removes. After an error there is none.
-func FetchTemp(ctx context.Context, location string, o Options) (string, error) {
-	directory, err := os.MkdirTemp("", "etcd-backup-")
-	if err != nil {
-		return "", err
-	}
-	if _, err := Fetch(ctx, location, directory, o); err != nil {
-		return "", errors.Join(err, os.RemoveAll(directory))
-	}
-	return directory, nil
+	start, _ := io.ReadAll(io.LimitReader(file, int64(len(AgeHeader))))
+	return strings.HasSuffix(location, suffix) || bytes.Equal(start, []byte(AgeHeader))
 }
 
 // Fetch writes the files of a copy into an empty directory, and returns the location of that copy. The location is a

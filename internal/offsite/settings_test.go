@@ -135,15 +135,18 @@ func TestWithoutTheSigningKeyACopyIsFetchedOnlyOnRequestAndStaysInItsDirectory(t
 	var log strings.Builder
 	o := Options{Identity: write(t, filepath.Join(t.TempDir(), "key.txt"), identity.String()), Progress: &log}
 	good, bad, temporary := downloaded(t, "snapshot.db"), downloaded(t, "../snapshot.db"), t.TempDir()
-	t.Setenv("TMPDIR", temporary)
-	if _, err := FetchTemp(t.Context(), good, o); err == nil || !strings.Contains(err.Error(), "--settings") {
+	directory := filepath.Join(temporary, "copy")
+	if err := os.Mkdir(directory, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := Fetch(t.Context(), good, directory, o); err == nil || !strings.Contains(err.Error(), "--settings") {
 		t.Errorf("without settings: %v", err)
 	}
 	o.SkipSignature = true
-	if _, err := FetchTemp(t.Context(), bad, o); err == nil || len(must(os.ReadDir(temporary))) > 0 {
+	if _, err := Fetch(t.Context(), bad, directory, o); err == nil || len(must(os.ReadDir(temporary))) > 1 {
 		t.Errorf("a file outside the directory: %v", err)
 	}
-	directory := must(FetchTemp(t.Context(), good, o))
+	must(Fetch(t.Context(), good, directory, o))
 	if got := must(os.ReadFile(filepath.Join(directory, "snapshot.db"))); string(got) != "data" || !strings.Contains(log.String(), "WARNING") {
 		t.Errorf("got %q after %q", got, &log)
 	}

@@ -23,7 +23,8 @@ type Archive struct {
 // unsupported are the formats that are recognized only to say so.
 var unsupported = map[string]string{"7z\xbc\xaf\x27\x1c": "7z", "Rar!\x1a\x07": "RAR", "\x04\x22\x4d\x18": "LZ4"}
 
-func (a *Archive) format() string {
+// Format returns the kind of the archive; empty if the content is none that is known.
+func (a *Archive) Format() string {
 	for magic, name := range unsupported {
 		if a.has(0, magic) {
 			return name
@@ -38,16 +39,22 @@ func (a *Archive) format() string {
 	return ""
 }
 
+// Open opens a file without its layers of compression, whether or not it is an archive. The caller closes it.
+func (f *File) Open() (*Archive, error) {
+	s, err := f.stream()
+	return &Archive{f, s}, err
+}
+
 // AsArchive opens a file as an archive, which the caller closes. It returns nil for any other file.
 func (f *File) AsArchive() *Archive {
-	s, err := f.stream()
+	a, err := f.Open()
 	if err != nil {
 		return nil
 	}
-	if a := (&Archive{f, s}); a.format() != "" {
+	if a.Format() != "" {
 		return a
 	}
-	_ = s.Close()
+	_ = a.Close()
 	return nil
 }
 
@@ -56,7 +63,7 @@ func (a *Archive) Walk() error {
 	if a.file.nesting >= MaxNesting {
 		return fmt.Errorf("it has archives more than %d deep, such as %s: %w", MaxNesting, a.file.Name, ErrLimit)
 	}
-	switch format := a.format(); format {
+	switch format := a.Format(); format {
 	case "zip":
 		return a.walkZip()
 	case "tar", "": // The oldest tar format has no magic number.
@@ -67,7 +74,7 @@ func (a *Archive) Walk() error {
 }
 
 func damaged(err error) error {
-	if _, ofSystem := errors.AsType[*fs.PathError](err); ofSystem || errors.Is(err, ErrLimit) {
+	if _, ofSystem := errors.AsType[*fs.PathError](err); ofSystem || errors.Is(err, ErrLimit) || errors.As(err, new(locked)) {
 		return err
 	}
 	return fmt.Errorf("it is no directory and no whole tar or zip archive (%w): check its size and copy it again", err)
@@ -81,7 +88,7 @@ func (a *Archive) entry(name string, info fs.FileInfo, open func() (io.ReadClose
 		return nil, err
 	}
 	if !info.Mode().IsRegular() || open == nil {
-		open = func() (io.ReadCloser, error) { return nil, errNotFile }
+		open = func() (io.ReadCloser, error) { return nil, ErrNotFile }
 	}
 	return &File{
 		Name: name, Archive: a.file.Name, Size: info.Size(), Modified: info.ModTime(),

@@ -28,11 +28,19 @@ func (s *stream) Close() error {
 	return nil
 }
 
-// has reports whether the stream has magic at offset. A read error shows again when the stream is read.
-func (s *stream) has(offset int, magic string) bool {
-	head, _ := s.Peek(offset + len(magic))
+// Packed reports whether any layer was removed.
+func (s *stream) Packed() bool { return s.layers > 0 }
+
+// Has reports whether a stream has magic at offset. A read error shows again when the stream is read.
+func Has(in *bufio.Reader, offset int, magic string) bool {
+	head, _ := in.Peek(offset + len(magic))
 	return len(head) > offset && string(head[offset:]) == magic
 }
+
+func (s *stream) has(offset int, magic string) bool { return Has(s.Reader, offset, magic) }
+
+// locked is an error of Walker.Decrypt, which says nothing about the content.
+type locked struct{ error }
 
 func (f *File) stream() (*stream, error) {
 	opened, err := f.open()
@@ -42,6 +50,11 @@ func (f *File) stream() (*stream, error) {
 	s := &stream{Reader: bufio.NewReader(opened), closers: []io.Closer{opened}}
 	for {
 		inner, err := s.decompressor()
+		if err == nil && inner == nil && f.walk.Decrypt != nil {
+			if inner, err = f.walk.Decrypt(s.Reader); err != nil {
+				err = locked{err}
+			}
+		}
 		if err == nil && inner == nil {
 			return s, nil
 		}

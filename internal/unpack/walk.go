@@ -1,6 +1,7 @@
 package unpack
 
 import (
+	"bufio"
 	"errors"
 	"fmt"
 	"io"
@@ -24,9 +25,10 @@ const (
 )
 
 // ErrLimit is wrapped by the error of a walk that exceeds a limit.
-var ErrLimit = errors.New("that is over the limit; unpack the must-gather and give its own directory")
+var ErrLimit = errors.New("that is over the limit; unpack it and give the directory that you need")
 
-var errNotFile = errors.New("it is not a regular file")
+// ErrNotFile is returned for a link, a pipe or a device that is opened.
+var ErrNotFile = errors.New("it is not a regular file")
 
 // Visitor chooses what is read. An error that it returns stops the walk.
 type Visitor interface {
@@ -39,6 +41,14 @@ type Visitor interface {
 	// Other gets the files that were not taken: at once in a tar archive, otherwise after all files were offered.
 	Other(*File) error
 }
+
+// Each is a Visitor that takes every file.
+type Each func(*File) error
+
+func (Each) Enter(string) bool            { return true }
+func (Each) Unlisted(string, error)       {}
+func (e Each) Take(f *File) (bool, error) { return true, e(f) }
+func (Each) Other(*File) error            { return nil }
 
 // File is valid during the call that it is passed to. It can be opened once.
 type File struct {
@@ -58,6 +68,8 @@ type File struct {
 // Walker makes one walk.
 type Walker struct {
 	Visitor Visitor
+	// Decrypt, if set, returns the plain form of a stream that is encrypted, and nil for any other.
+	Decrypt func(*bufio.Reader) (io.Reader, error)
 	// Files counts what was listed, and Bytes what was decompressed. Both may be read during the walk.
 	Files, Bytes atomic.Int64
 }
@@ -76,14 +88,21 @@ func (w *Walker) Walk(name string) error {
 		defer func() { _ = root.Close() }()
 		return w.WalkFS(root.FS())
 	}
-	file := &File{Name: ".", walk: w, open: func() (io.ReadCloser, error) { return os.Open(name) }}
-	s, err := file.stream()
+	archive, err := w.File(name).Open()
 	if err != nil {
 		return damaged(err)
 	}
-	defer func() { _ = s.Close() }()
-	return (&Archive{file, s}).Walk()
+	defer func() { _ = archive.Close() }()
+	return archive.Walk()
 }
+
+// File returns a file on the disk, as the root of the walk.
+func (w *Walker) File(name string) *File {
+	return &File{Name: ".", walk: w, open: func() (io.ReadCloser, error) { return os.Open(name) }}
+}
+
+// Raw opens the file as it is stored.
+func (f *File) Raw() (io.ReadCloser, error) { return f.open() }
 
 // WalkFS visits the files of a tree.
 func (w *Walker) WalkFS(tree fs.FS) error {
@@ -122,7 +141,7 @@ func (w *Walker) fileIn(tree fs.FS, name string) *File {
 			return nil, err
 		}
 		if !info.Mode().IsRegular() {
-			return nil, errNotFile
+			return nil, ErrNotFile
 		}
 		f.Size = info.Size()
 		return tree.Open(name)

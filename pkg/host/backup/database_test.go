@@ -9,33 +9,20 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 )
 
 func TestASnapshotShowsWhatIsInIt(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "snapshot.db")
 	write(t, path, string(snapshot(t)))
-	got, _, err := readSnapshot(path)
+	got, _, err := backupfile.ReadSnapshot(t.Context(), path)
 	want := Contents{
 		Revision: 10, Keys: 2, Etcd: "3.6.0", OpenShift: "4.21.3", Members: []Member{{ID: 31, Name: "a", PeerURLs: []string{"https://192.0.2.1:2380"}}},
 		Stored: map[string]int64{"clusterversions.config.openshift.io": 122, "others": 4160},
 	}
 	if diff := cmp.Diff(want, got); diff != "" || err != nil {
 		t.Errorf("unexpected contents: %v (-want +got):\n%s", err, diff)
-	}
-}
-
-func TestKeysShowTheTypeOfTheirObject(t *testing.T) {
-	for key, want := range map[string]string{
-		"/kubernetes.io/events/default/a": "events", "/kubernetes.io/namespaces/default": "namespaces",
-		"/kubernetes.io/machine.openshift.io/machines/openshift-machine-api/a": "machines.machine.openshift.io",
-		"/openshift.io/images/sha256:ab":                                       "images", "compact_rev_key": "others", "": "others",
-		"/kubernetes.io/minions/a": "nodes", "/kubernetes.io/controllers/default/a": "replicationcontrollers",
-		"/kubernetes.io/services/specs/default/a": "services", "/kubernetes.io/services/endpoints/default/a": "endpoints",
-		"/openshift.io/oauth/accesstokens/sha256~a": "oauthaccesstokens",
-	} {
-		if got := typeOf(key); got != want {
-			t.Errorf("%q: got %s, want %s", key, got, want)
-		}
 	}
 }
 
@@ -48,7 +35,7 @@ func TestADamagedSnapshotIsRefused(t *testing.T) {
 		if err := os.WriteFile(path, content, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if got, _, err := readSnapshot(path); err == nil {
+		if got, _, err := backupfile.ReadSnapshot(t.Context(), path); err == nil {
 			t.Errorf("%s %d: got %+v", what, at, got)
 		}
 	}
@@ -69,8 +56,8 @@ func TestASnapshotNamesItsClusterAndTheEncryptionKeysOfLiveValues(t *testing.T) 
 	for prefix, system := range map[string]string{"/kubernetes.io": namespace, "/registry": `{"metadata":{"uid":"uid"}}`} {
 		path := filepath.Join(t.TempDir(), "snapshot.db")
 		write(t, path, string(snapshot(t, leaf(2, entry{key: "key", bucket: true, value: bucketAt(3)}), leaf(3,
-			change(1, false, prefix+systemPath, system),
-			change(2, false, prefix+versionPath, `{"spec":{"clusterID":"id"}}`),
+			change(1, false, prefix+"/namespaces/kube-system", system),
+			change(2, false, prefix+"/config.openshift.io/clusterversions/version", `{"spec":{"clusterID":"id"}}`),
 			change(3, false, prefix+"/secrets/n/rewritten", "k8s:enc:aescbc:v1:1:x"),
 			change(4, false, prefix+"/secrets/n/deleted", "k8s:enc:aescbc:v1:2:x"),
 			change(5, true, prefix+"/secrets/n/deleted", ""),
@@ -79,7 +66,7 @@ func TestASnapshotNamesItsClusterAndTheEncryptionKeysOfLiveValues(t *testing.T) 
 			change(8, false, "/openshift.io/routes/n/b", "k8s:enc:aesgcm:v1:5:y"),
 			change(9, false, prefix+"/secrets/n/plain", "see k8s:enc:aescbc:v1:4:"),
 		))))
-		got, _, err := readSnapshot(path)
+		got, _, err := backupfile.ReadSnapshot(t.Context(), path)
 		if err != nil || got.ClusterUID != "id" || got.SystemUID != "uid" ||
 			!cmp.Equal(got.EncryptionKeys, []string{"aesgcm:3", "kms:vault"}) {
 			t.Errorf("%s: got %+v, %v", prefix, got, err)
@@ -111,7 +98,7 @@ func TestADamagedDatabaseIsAnError(t *testing.T) {
 	} {
 		path := filepath.Join(t.TempDir(), "snapshot.db")
 		write(t, path, string(snapshot(t, pages...)))
-		if got, _, err := readSnapshot(path); err == nil {
+		if got, _, err := backupfile.ReadSnapshot(t.Context(), path); err == nil {
 			t.Errorf("%s: got %+v", name, got)
 		}
 	}

@@ -1,8 +1,7 @@
 // Package backup makes, reads and keeps backups of etcd on its host (rule R16, invariant I14). It needs no API server, no
 // registry and no quorum. docs/file-formats.md describes the format.
 //
-//	format.go     the files of a backup; Find and Check are for whoever restores one
-//	snapshot.go   reads a snapshot to the end: its hash, its revision, its keys
+//	format.go     the manifest; internal/backupfile finds and checks backups
 //	member.go     where the data come from, and whether they are those of the cluster
 //	resources.go  what static pods need
 //	take.go       makes one backup
@@ -12,6 +11,6 @@
 //	status.go     reports the newest
 //	try.go        restores one a day in a trial
 //	offsite.go    copies the newest off site
-//	download.go   fetches such a copy for a restore
+//	download.go   where a restore fetches and unpacks a backup
 //	list.go       lists backups and copies
 package backup

@@ -9,22 +9,16 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 )
 
-// downloadFolder, beside the hourly backups, has a decrypted off-site copy for as long as a command holds its lock.
+// downloadFolder, beside the hourly backups, has a fetched or unpacked backup for as long as a command holds its lock.
 const downloadFolder = ".download"
 
-// WithCopy fetches an off-site copy into the directory of the hourly backups, which no container that listens on the network
-// can read. It calls use with the copy's directory and exact location, and deletes the files afterwards.
-func WithCopy(ctx context.Context, folder, location string, o offsite.Options, use func(directory, location string) error) error {
-	directory := filepath.Join(folder, downloadFolder)
-	lock, err := lockDownload(folder)
-	if err != nil {
-		return fmt.Errorf("nothing was changed: %w", err)
-	}
-	defer lock.Close()
-	defer os.RemoveAll(directory)
+// UnpackingIn returns options that put what is fetched, decrypted or unpacked into the directory of the hourly backups,
+// which no container that listens on the network can read. They leave etcd room on that disk.
+func UnpackingIn(folder string, o offsite.Options) backupfile.Options {
 	o.CheckSpace = func(bytes int64) error {
 		var disk unix.Statfs_t
 		err := unix.Statfs(folder, &disk)
@@ -33,13 +27,28 @@ func WithCopy(ctx context.Context, folder, location string, o offsite.Options, u
 		}
 		return err
 	}
-	if location, err = offsite.Fetch(ctx, location, directory, o); err != nil {
-		return fmt.Errorf("nothing was changed: %w", err)
-	}
-	return use(directory, location)
+	return backupfile.Options{Options: o, Scratch: func() (string, func(), error) {
+		lock, err := lockDownload(folder)
+		if err != nil {
+			return "", nil, err
+		}
+		return lock.Name(), func() { _, _ = os.RemoveAll(lock.Name()), lock.Close() }, nil
+	}}
 }
 
-var errDownloading = errors.New("another command on this host is using an off-site copy: wait for it")
+// WithCopy calls use with the directory and the exact location of an off-site copy, and deletes the files afterwards.
+//
+// Deprecated: restore.Run takes an off-site copy itself.
+func WithCopy(ctx context.Context, folder, location string, o offsite.Options, use func(directory, location string) error) error {
+	b, err := backupfile.Open(ctx, location, UnpackingIn(folder, o))
+	if err != nil {
+		return fmt.Errorf("nothing was changed: %w", err)
+	}
+	defer b.Close()
+	return use(b.Directory, b.Origin)
+}
+
+var errDownloading = errors.New("another command on this host is using an off-site copy or a packed backup: wait for it")
 
 // lockDownload makes an empty downloadFolder and locks it. It does not take the lock of the folder, because a restore must
 // not wait for a backup.

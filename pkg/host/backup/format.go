@@ -1,31 +1,23 @@
 package backup
 
 import (
-	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
+	"context"
+	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/database"
+	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
-	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
 
-// Names of files, as scripts and people know them. Between the two parts is the name of the backup.
 const (
-	snapshotPrefix, snapshotSuffix   = "snapshot_", ".db"
-	resourcesPrefix, resourcesSuffix = "static_kuberesources_", ".tar.gz"
-	manifestPrefix, manifestSuffix   = "backup_", ".json"
-
-	// renamed is what the stock cluster-restore.sh calls a snapshot.
-	renamed = "snapshot.db"
-
 	nameLayout = "2006-01-02_150405"
 	// doubtful ends the name of a backup whose data may not be those of the cluster.
 	doubtful = "__POSSIBLY_DIRTY__"
@@ -50,16 +42,20 @@ type Manifest struct {
 	Files map[string]File `json:"files"`
 }
 
-// File is what a file must be like.
-type File struct {
-	Bytes  int64  `json:"bytes"`
-	SHA256 string `json:"sha256"`
-}
+// The parts of a Manifest.
+type (
+	// Contents is what a snapshot says of itself.
+	Contents = keyspace.Contents
+	// Member is an entry of the member list, as etcd stores it.
+	Member = database.Member
+	// File is what a file must be like.
+	File = backupfile.File
+)
 
 // Backup is one in a folder.
 type Backup struct {
 	Folder string
-	// Snapshot and Resources are the names of its files. Resources is set if it was just made, or its snapshot was renamed.
+	// Snapshot and Resources are the names of its files. Resources is empty if there is no archive.
 	Snapshot, Resources string
 	// Manifest is nil if another program made the backup.
 	Manifest *Manifest
@@ -67,72 +63,55 @@ type Backup struct {
 
 // Find returns the backups in a folder, from old to new. Those without a manifest are of cluster-backup.sh before there was one.
 func Find(folder string) ([]Backup, error) {
-	const pattern = snapshotPrefix + "*" + snapshotSuffix
+	all, err := backupfile.Find(folder)
 	var found []Backup
-	for _, snapshot := range slices.Concat(namesIn(folder, renamed), namesIn(folder, pattern), namesIn(folder, pattern+encrypted)) {
-		plain := strings.TrimSuffix(snapshot, encrypted)
-		if snapshot != plain && files.Exists(filepath.Join(folder, plain)) {
-			// Somebody has decrypted it.
-			continue
-		}
-		name := strings.TrimSuffix(strings.TrimPrefix(plain, snapshotPrefix), snapshotSuffix)
-		b := Backup{Folder: folder, Snapshot: snapshot}
-		if snapshot == renamed {
-			name = formerName(folder)
-			b.Resources = resourcesPrefix + name + resourcesSuffix
-		}
-		if path := filepath.Join(folder, manifestPrefix+name+manifestSuffix); files.Exists(path) {
-			b.Manifest = &Manifest{}
-			if err := files.ReadJSON(path, b.Manifest); err != nil {
-				return nil, err
+	for _, f := range all {
+		b := Backup{Folder: folder, Snapshot: f.Snapshot, Resources: f.Archive}
+		if f.Manifest != nil {
+			if err := json.Unmarshal(f.Manifest.JSON, &b.Manifest); err != nil {
+				return nil, fmt.Errorf("read the manifest of %s: %w", filepath.Join(folder, f.Snapshot), err)
 			}
 		}
 		found = append(found, b)
 	}
-	slices.SortFunc(found, func(a, b Backup) int { return cmp.Compare(a.Snapshot, b.Snapshot) })
-	return found, nil
+	return found, err
 }
 
-// formerName returns the name of the backup whose snapshot was renamed: the only one that lacks it. Otherwise it is empty.
-func formerName(folder string) string {
-	var names []string
-	for prefix, suffix := range map[string]string{resourcesPrefix: resourcesSuffix, manifestPrefix: manifestSuffix} {
-		for _, file := range namesIn(folder, prefix+"*"+suffix) {
-			name := strings.TrimSuffix(strings.TrimPrefix(file, prefix), suffix)
-			if !has(folder, snapshotPrefix+name+snapshotSuffix) && !slices.Contains(names, name) {
-				names = append(names, name)
-			}
-		}
-	}
-	if len(names) != 1 {
-		return ""
-	}
-	return names[0]
-}
-
-// Check reads a whole backup and returns what is in it. An error says what is wrong with it.
+// Check reads a whole backup and returns what is in it. An error says what is wrong with its snapshot, or with a file
+// that its manifest lists.
+//
+// Deprecated: restore.Run checks a backup itself, and with Config.DryRun changes nothing.
 func (b Backup) Check() (Contents, error) {
-	if strings.HasSuffix(b.Snapshot, encrypted) {
-		return Contents{}, fmt.Errorf("%s is encrypted: decrypt the files of this backup with `age --decrypt` first", filepath.Join(b.Folder, b.Snapshot))
+	opened, err := backupfile.Open(context.Background(), filepath.Join(b.Folder, b.Snapshot), backupfile.Options{})
+	if err != nil {
+		return Contents{}, err
 	}
-	contents, snapshot, err := readSnapshot(filepath.Join(b.Folder, b.Snapshot))
-	if err != nil || b.Manifest == nil {
-		return contents, err
+	defer opened.Close()
+	contents, err := opened.Check(context.Background(), nil)
+	if errors.Is(err, backupfile.ErrArchive) {
+		err = nil
 	}
-	for name, want := range b.Manifest.Files {
-		got, path := snapshot, filepath.Join(b.Folder, name)
-		if name != b.Snapshot && (b.Snapshot != renamed || !strings.HasPrefix(name, snapshotPrefix)) {
-			if got, err = describe(path); err != nil {
-				return contents, fmt.Errorf("check %s: %w", path, err)
-			}
-		}
-		if got != want {
-			return contents, fmt.Errorf("%s is not the file that belongs to the backup: it has %d bytes with hash %s, and the manifest says %d with %s",
-				path, got.Bytes, got.SHA256, want.Bytes, want.SHA256)
-		}
+	return contents, err
+}
+
+// ReadDatabase checks the database of a stopped member, or a snapshot, and returns what is in it. A member's WAL may
+// have later changes. It fails after a second if a running etcd has locked the file.
+func ReadDatabase(ctx context.Context, path string) (Contents, error) {
+	contents, err := keyspace.Walk(ctx, path, io.Discard, nil)
+	if err != nil {
+		return Contents{}, fmt.Errorf("read %s: %w", path, err)
 	}
 	return contents, nil
 }
+
+// LastRevision returns the revision of the last change in a database that etcd does not use; 0 if it cannot be read.
+func LastRevision(path string) int64 {
+	contents, _ := ReadDatabase(context.Background(), path)
+	return contents.Revision
+}
+
+// IdentityKeys returns the keys that Contents.Identify reads.
+func IdentityKeys() []string { return keyspace.IdentityKeys() }
 
 func (b Backup) bytes() (sum int64) {
 	for _, f := range b.Manifest.Files {
@@ -147,9 +126,7 @@ func describe(path string) (File, error) {
 		return File{}, err
 	}
 	defer file.Close()
-	sum := sha256.New()
-	size, err := io.Copy(sum, file)
-	return File{Bytes: size, SHA256: hex.EncodeToString(sum.Sum(nil))}, err
+	return backupfile.Describe(file)
 }
 
 // namesIn returns the names in a folder that match a pattern. The name of the folder is taken literally.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"time"
 
@@ -204,7 +205,9 @@ func ours(folder string) ([]Backup, error) {
 			continue
 		}
 		found, err := Find(filepath.Join(folder, entry.Name()))
-		if err == nil && len(found) == 1 && found[0].Manifest != nil && found[0].Manifest.Scheduled && found[0].Manifest.Name == entry.Name() {
+		if err == nil && len(found) == 1 && found[0].Manifest != nil && found[0].Manifest.Scheduled && found[0].Manifest.Name == entry.Name() &&
+			// One that an administrator has compressed is theirs.
+			filepath.Ext(strings.TrimSuffix(found[0].Snapshot, encrypted)) == ".db" {
 			own = append(own, found[0])
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
@@ -111,7 +112,7 @@ func (u *uploader) upload(ctx context.Context, settings offsite.Settings, m *Man
 
 // Upload copies an unencrypted backup with a manifest to a store, unless that has a copy of the same hour.
 func (b Backup) Upload(ctx context.Context, store *offsite.Store, node string) (offsite.Copy, error) {
-	name := manifestPrefix + b.Manifest.Name + manifestSuffix
+	name := backupfile.ManifestFile(b.Manifest.Name)
 	manifest, err := os.ReadFile(filepath.Join(b.Folder, name))
 	if err != nil {
 		return offsite.Copy{}, err

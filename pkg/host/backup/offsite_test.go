@@ -151,7 +151,7 @@ func TestASnapshotThatTheStockScriptHasRenamedKeepsItsManifestAndArchive(t *test
 	}
 	// With two archives that lack their snapshot, neither is known to belong to it.
 	write(t, filepath.Join(h.folder, "static_kuberesources_2020-01-01_000000.tar.gz"), "")
-	if found, _ = Find(h.folder); len(found) != 1 || found[0].Manifest != nil || files.Exists(filepath.Join(h.folder, found[0].Resources)) {
+	if found, _ = Find(h.folder); len(found) != 1 || found[0].Manifest != nil || found[0].Resources != "" {
 		t.Errorf("found %+v", found)
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"filippo.io/age"
 	"golang.org/x/sys/unix"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/progress"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -155,7 +156,7 @@ func (t *taking) begin(context.Context) error {
 	for at := t.Now().UTC().Truncate(time.Second); ; at = at.Add(time.Second) {
 		name := at.Format(nameLayout) + mark
 		t.manifest.Name, t.manifest.Time = name, at
-		t.result = Backup{Folder: t.folder, Snapshot: snapshotPrefix + name + snapshotSuffix, Resources: resourcesPrefix + name + resourcesSuffix}
+		t.result = Backup{Folder: t.folder, Snapshot: backupfile.SnapshotFile(name), Resources: backupfile.ArchiveFile(name)}
 		if !has(t.folder, t.result.Snapshot) && !files.Exists(filepath.Join(t.folder, name)) {
 			break
 		}
@@ -191,11 +192,17 @@ func (t *taking) saveDatabase(ctx context.Context) error {
 }
 
 // readAgain reads what is on the disk: write leaves nothing of it in memory.
-func (t *taking) readAgain(context.Context) (err error) {
+func (t *taking) readAgain(ctx context.Context) error {
 	if t.from.database >= large {
 		fmt.Fprintln(t.Log, "  verifying the snapshot")
 	}
-	t.manifest.Contents, t.manifest.Files[t.result.Snapshot], err = readSnapshot(t.snapshot)
+	file, err := os.Open(t.snapshot)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	defer forget(file)
+	t.manifest.Contents, t.manifest.Files[t.result.Snapshot], err = backupfile.ReadSnapshot(ctx, t.snapshot)
 	return err
 }
 
@@ -205,7 +212,7 @@ func (t *taking) writeManifest(context.Context) error {
 		return err
 	}
 	t.result.Manifest = &t.manifest
-	return t.write(filepath.Join(t.work, manifestPrefix+t.manifest.Name+manifestSuffix), func(to io.Writer) error {
+	return t.write(filepath.Join(t.work, backupfile.ManifestFile(t.manifest.Name)), func(to io.Writer) error {
 		_, err := to.Write(append(content, '\n'))
 		return err
 	})
@@ -221,7 +228,7 @@ func (t *taking) publish(ctx context.Context) error {
 		t.result.Folder = filepath.Join(t.folder, t.manifest.Name)
 		return errors.Join(os.Rename(t.work, t.result.Folder), files.Sync(t.folder))
 	}
-	for _, name := range []string{manifestPrefix + t.manifest.Name + manifestSuffix, t.result.Resources, t.result.Snapshot} {
+	for _, name := range []string{backupfile.ManifestFile(t.manifest.Name), t.result.Resources, t.result.Snapshot} {
 		err := ctx.Err()
 		if err == nil {
 			err = errors.Join(os.Rename(filepath.Join(t.work, name), filepath.Join(t.folder, name)), files.Sync(t.folder))
@@ -280,8 +287,8 @@ func clean(folder string) (err error) {
 	for _, rest := range namesIn(folder, unfinished+"*") {
 		name := strings.TrimPrefix(rest, unfinished)
 		// Without its snapshot a backup does not count.
-		if !has(folder, snapshotPrefix+name+snapshotSuffix) {
-			for _, part := range []string{manifestPrefix + name + manifestSuffix, resourcesPrefix + name + resourcesSuffix, resourcesPrefix + name + resourcesSuffix + encrypted} {
+		if !has(folder, backupfile.SnapshotFile(name)) {
+			for _, part := range []string{backupfile.ManifestFile(name), backupfile.ArchiveFile(name), backupfile.ArchiveFile(name) + encrypted} {
 				err = errors.Join(err, os.RemoveAll(filepath.Join(folder, part)))
 			}
 		}

@@ -121,7 +121,7 @@ func snapshot(t *testing.T, pages ...[]byte) []byte {
 				entry{key: "key", bucket: true, value: bucketAt(3)},
 				entry{key: "members", bucket: true, value: bucketAt(0, leaf(0, entry{key: "1f", value: `{"id":31,"peerURLs":["https://192.0.2.1:2380"],"name":"a"}`})...)}),
 			branch(3, 4, 5),
-			leaf(4, change(4, false, "/kubernetes.io"+versionPath, version), change(7, false, "b", "")),
+			leaf(4, change(4, false, "/kubernetes.io/config.openshift.io/clusterversions/version", version), change(7, false, "b", "")),
 			long,
 		}
 	}

@@ -26,7 +26,7 @@ func (r *restoring) check(ctx context.Context) error {
 	}
 	if len(r.contents.EncryptionKeys) > 0 {
 		var err error
-		if f.Keys, f.ArchivedKeys, err = missingKeys(r.contents.EncryptionKeys, r.backup, filepath.Dir(r.HostFolder)); err != nil && !r.Force {
+		if f.Keys, f.ArchivedKeys, err = missingKeys(r.contents.EncryptionKeys, &r.backup, filepath.Dir(r.HostFolder)); err != nil && !r.Force {
 			return fmt.Errorf("check the encryption keys (--force skips that): %w", err)
 		}
 	}
@@ -68,7 +68,7 @@ func (r *restoring) identity(ctx context.Context) decide.Identity {
 // lastHourly returns what the newest hourly backup of one of some clusters has.
 func (r *restoring) lastHourly(clusters []string) backup.Contents {
 	// Glob fails only for a malformed pattern.
-	directories, _ := filepath.Glob(filepath.Join(filepath.Clean(r.DataDirectory)+"-auto-backup", "[0-9]*"))
+	directories, _ := filepath.Glob(filepath.Join(r.hourlyBackups(), "[0-9]*"))
 	for _, directory := range slices.Backward(directories) {
 		if found, _ := backup.Find(directory); len(found) > 0 && found[0].Manifest != nil && slices.Contains(clusters, found[0].Manifest.Cluster) {
 			return found[0].Manifest.Contents

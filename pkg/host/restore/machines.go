@@ -6,14 +6,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/openshift/cluster-etcd-operator/internal/database"
-	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 )
 
 // hostObject is a control-plane Node or Machine, as etcd stores it.
@@ -59,7 +59,7 @@ func (r *restoring) followHosts(ctx context.Context) error {
 	})
 	if err == nil {
 		var restored controlPlane
-		if restored, err = readControlPlane(ctx, filepath.Join(r.Backup, r.backup.Snapshot), r.Node); err == nil {
+		if restored, err = readControlPlane(ctx, r.backup.Database, r.Node); err == nil {
 			r.hostChanges, err = hostChanges(restored, present, r.Node)
 		}
 	}
@@ -126,33 +126,23 @@ func (r *restoring) writeHostChanges(ctx context.Context, endpoint string) (err 
 
 func readControlPlane(ctx context.Context, path, self string) (controlPlane, error) {
 	c := controlPlane{objects: map[string]hostObject{}}
-	var identity backup.Contents
 	infrastructure := map[string]hostObject{}
-	err := database.Walk(ctx, path, func(bucket string, key, value []byte) error {
-		switch bucket {
-		case "members":
-			var m backup.Member
-			if json.Unmarshal(value, &m) == nil && m.Name != "" {
-				c.members = append(c.members, m.Name)
-			}
-		case "key":
-			change, err := database.ParseChange(key, value)
-			if err != nil {
-				return err
-			}
-			name := string(change.Key)
-			c.revision = change.Revision
-			identity.Identify(name, change.Value)
-			delete(c.objects, name)
-			if o, ok := parseHostObject(name, change.Value, self); ok {
-				o.created = change.CreateRevision
-				c.objects[name] = o
-			}
-			noteInfrastructure(infrastructure, name, change.Value, change.CreateRevision)
+	contents, err := keyspace.Walk(ctx, path, io.Discard, func(change database.Change) error {
+		name := string(change.Key)
+		delete(c.objects, name)
+		if o, ok := parseHostObject(name, change.Value, self); ok {
+			o.created = change.CreateRevision
+			c.objects[name] = o
 		}
+		noteInfrastructure(infrastructure, name, change.Value, change.CreateRevision)
 		return nil
 	})
-	c.uid = identity.SystemUID
+	c.uid, c.revision = contents.SystemUID, contents.Revision
+	for _, m := range contents.Members {
+		if m.Name != "" {
+			c.members = append(c.members, m.Name)
+		}
+	}
 	c.addInfrastructure(infrastructure, self)
 	return c, err
 }

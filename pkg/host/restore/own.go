@@ -65,7 +65,7 @@ func (r *restoring) archiveToUndo() (start.Archive, error) {
 // checkUndo refuses data that the API server could not decrypt, or that lacks writes which another host had.
 func (r *restoring) checkUndo(context.Context) error {
 	if len(r.contents.EncryptionKeys) > 0 && !r.Force {
-		missing, _, err := missingKeys(r.contents.EncryptionKeys, r.backup, r.resources())
+		missing, _, err := missingKeys(r.contents.EncryptionKeys, &r.backup, r.resources())
 		if err != nil {
 			return fmt.Errorf("check the encryption keys (--force skips that): %w", err)
 		}

@@ -33,7 +33,7 @@ func (r *restoring) prepare(ctx context.Context) error {
 	work := filepath.Join(r.DataDirectory, unfinished)
 	highest := max(r.contents.Revision, r.newest, int64(r.last.MaxRaftIndex)) + margin
 	peer := start.URL(r.address, start.PeerPort)
-	err := r.unpack(ctx, filepath.Join(r.Backup, r.backup.Snapshot), work, r.Out,
+	err := r.unpack(ctx, r.backup.Database, work, r.Out,
 		"--name="+r.Node, "--initial-cluster="+r.Node+"="+peer, "--initial-advertise-peer-urls="+peer,
 		// The id of the cluster comes from it.
 		"--initial-cluster-token="+rand.Text(),

@@ -15,6 +15,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
@@ -37,9 +39,11 @@ const (
 
 // Config says what is restored, and where.
 type Config struct {
-	// Backup is the folder with it. If it is empty, the data of this host are restored, as far as it has them.
+	// Backup is its directory, a file or an off-site copy. If it is empty, the data of this host are restored, as far as it has them.
 	Backup string
-	// Origin is the off-site copy that Backup was fetched from; empty for a local backup.
+	// Fetch has the private key of an encrypted backup, and the settings for an off-site copy.
+	Fetch offsite.Options
+	// Origin is the off-site copy that the backup was fetched from. Run sets it if it fetches one.
 	Origin string
 	// Undo takes the data that this host had before the last restore, or that in the directory Backup, in place of a backup.
 	Undo bool
@@ -69,7 +73,7 @@ type Config struct {
 type restoring struct {
 	Config
 	client   *etcdclient.Client
-	backup   backup.Backup
+	backup   backupfile.Backup
 	contents backup.Contents
 	// backupCAs are the backup's CA bundles, by their file names.
 	backupCAs map[string]cas
@@ -113,6 +117,7 @@ func Run(ctx context.Context, c Config) error {
 	defer lock.Close()
 	r := &restoring{Config: c, own: c.Backup == "" && !c.Undo, client: etcdclient.New(etcdclient.Config{TLS: c.TLS})}
 	defer r.client.Close()
+	defer r.backup.Close()
 	work := filepath.Join(c.DataDirectory, unfinished)
 	defer os.RemoveAll(work)
 	own := filepath.Join(c.DataDirectory, ownData)
@@ -140,6 +145,7 @@ func Run(ctx context.Context, c Config) error {
 	}
 	// Its room is etcd's from now on.
 	_ = os.RemoveAll(own)
+	r.backup.Close()
 	if c.DryRun {
 		fmt.Fprintf(c.Out, "Nothing was changed. Without --dry-run, the command does all of the above again, in about %s. Then:\n", roundUp(c.Now().Sub(began)))
 		r.printPlan()
@@ -184,36 +190,34 @@ func Run(ctx context.Context, c Config) error {
 	return nil
 }
 
-// newestIn returns the backup with the latest data in a directory.
-func newestIn(directory string) (newest backup.Backup, err error) {
-	found, err := backup.Find(directory)
-	if err != nil {
-		return newest, err
+// open chooses the backup. What has to be fetched or unpacked goes beside the hourly backups.
+func (c Config) open(ctx context.Context) (*backupfile.Backup, error) {
+	o := backupfile.Options{Options: c.Fetch}
+	if o.Progress = c.Out; c.DataDirectory != "" {
+		o = backup.UnpackingIn(c.hourlyBackups(), o.Options)
 	}
-	if len(found) == 0 {
-		return newest, fmt.Errorf("there is no backup in %s: specify the directory with snapshot_*.db", directory)
-	}
-	newest = found[len(found)-1]
-	for _, b := range found {
-		// Names come from a clock, which may have gone back.
-		if m, last := b.Manifest, newest.Manifest; m != nil && last != nil && m.Cluster == last.Cluster && m.Revision > last.Revision {
-			newest = b
-		}
-	}
-	return newest, nil
+	return backupfile.Open(ctx, c.Backup, o)
 }
 
-func (r *restoring) readBackup(context.Context) (err error) {
-	if r.backup, err = newestIn(r.Backup); err != nil {
+func (c Config) hourlyBackups() string { return filepath.Clean(c.DataDirectory) + "-auto-backup" }
+
+func (r *restoring) readBackup(ctx context.Context) error {
+	b, err := r.open(ctx)
+	if err != nil {
 		return err
 	}
-	path := filepath.Join(r.Backup, r.backup.Snapshot)
-	r.source = cmp.Or(r.source, r.Origin, r.backup.Snapshot)
-	fmt.Fprintf(r.Out, "Reading %s...\n", path)
-	if r.contents, err = r.backup.Check(); err != nil {
+	r.backup, r.Origin = *b, cmp.Or(r.Origin, b.Origin)
+	r.source = cmp.Or(r.source, r.Origin, b.Snapshot)
+	fmt.Fprintf(r.Out, "Reading %s...\n", filepath.Join(b.Directory, b.Name()))
+	switch r.contents, err = r.backup.Check(ctx, nil); {
+	case errors.Is(err, backupfile.ErrArchive) && r.Force:
+		fmt.Fprintf(r.Out, "WARNING: %v.\n", err)
+	case errors.Is(err, backupfile.ErrArchive):
+		return fmt.Errorf("%w; the snapshot is intact, and --force restores it without the archive's keys and CAs", err)
+	case err != nil:
 		return err
 	}
-	info, err := os.Stat(path)
+	info, err := os.Stat(r.backup.Database)
 	if err != nil {
 		return err
 	}
@@ -224,7 +228,7 @@ func (r *restoring) readBackup(context.Context) (err error) {
 		fmt.Fprintf(r.Out, ", of OpenShift %s", r.contents.OpenShift)
 	}
 	if r.backup.Manifest != nil && r.backup.Manifest.Doubt != "" {
-		fmt.Fprintf(r.Out, ".\nWARNING: this backup may be stale: %s", reason.Finding{Reason: r.backup.Manifest.Doubt}.Message())
+		fmt.Fprintf(r.Out, ".\nWARNING: this backup may be stale: %s", reason.Finding{Reason: reason.Reason(r.backup.Manifest.Doubt)}.Message())
 	}
 	fmt.Fprintln(r.Out, ".")
 	return nil

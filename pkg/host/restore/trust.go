@@ -162,7 +162,7 @@ func (r *restoring) readBackupCAs(ctx context.Context, endpoint string) (configM
 		}
 		// They are encrypted. The archive has the bundles that etcd ran with.
 		for _, key := range bundleKeys {
-			text, err := archivedFile(r.backup, path.Join("etcd-pod-*", bundlesDirectory, key))
+			text, err := r.backup.Archived(path.Join("etcd-pod-*", bundlesDirectory, key))
 			if err != nil {
 				fmt.Fprintf(r.Out, "WARNING: cannot read the backup's %s: %v\n", key, err)
 			}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
@@ -28,7 +27,7 @@ func (r *restoring) printUndone(ctx context.Context) {
 	present, source, err := r.presentKeys(ctx)
 	var restored keyspace.Revisions
 	if err == nil {
-		restored, _, err = keyspace.Read(ctx, filepath.Join(r.Backup, r.backup.Snapshot), r.Out)
+		restored, err = keyspace.Read(ctx, r.backup.Database, r.Out)
 	}
 	if err != nil {
 		if errors.Is(ctx.Err(), context.DeadlineExceeded) {
@@ -58,7 +57,7 @@ func (r *restoring) presentKeys(ctx context.Context) (keys keyspace.Revisions, s
 		})
 	}
 	err = r.readPresent(ctx, func(path string) (err error) {
-		keys, _, err = keyspace.Read(ctx, path, r.Out)
+		keys, err = keyspace.Read(ctx, path, r.Out)
 		return err
 	})
 	return keys, "the database on this host, which may lack the latest changes", err
