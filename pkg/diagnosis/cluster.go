@@ -4,15 +4,17 @@ import (
 	"cmp"
 	"fmt"
 	"net/netip"
-	"net/url"
 	"slices"
-	"strings"
 	"time"
 
+	configv1 "github.com/openshift/api/config/v1"
+	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/etcdctl"
 )
 
 const (
@@ -24,25 +26,43 @@ const (
 	restartTimeout = 30 * time.Minute
 )
 
-// cluster is the evidence, with what it says about each member joined.
+// cluster is the facts and the evidence, joined for each member.
 type cluster struct {
 	Evidence
-	// id is the cluster that most endpoints belong to.
+	objects
+	// known says who the members are, whether they are healthy and who owns them, as it does for the decisions.
+	known *facts.View
+	// id is the cluster of the member list, or else the one that most endpoints belong to.
 	id uint64
-	// listed says that members come from the member list of that cluster. Otherwise there is one for each endpoint.
+	// listed says that the member list is known. Otherwise there is one member for each endpoint.
 	listed  bool
 	members []*member
 	// view is what the gate is asked about.
 	view *facts.View
 }
 
+// objects are those of which findings quote more than the facts have.
+type objects struct {
+	ClusterOperator *configv1.ClusterOperator
+	Etcd            *operatorv1.Etcd
+	// Nodes are those of the control plane, and Pods those of openshift-etcd.
+	Nodes, OtherNodes []corev1.Node
+	Pods              []corev1.Pod
+	Upgrading         bool
+}
+
 type member struct {
 	Member
+	facts.Owner
 	// name is what findings call it. node is the name of its Node, which need not exist.
 	name, node string
-	health     *Health
-	status     *Status
-	state      state
+	probe      observe.Probe
+	// health and status are its rows, which findings quote.
+	health *Health
+	status *Status
+	state  state
+	// unhealthy is also true of a member that answers but does not count, such as one with the CORRUPT alarm.
+	unhealthy bool
 }
 
 type state int
@@ -53,8 +73,13 @@ const (
 	fails
 )
 
-func newCluster(e Evidence) *cluster {
-	c := &cluster{Evidence: e, id: e.ClusterID}
+func newCluster(e Evidence, seen *observe.Observation) *cluster {
+	o := &seen.Objects
+	c := &cluster{Evidence: e, id: e.ClusterID, known: facts.NewView(&seen.Snapshot), listed: seen.Snapshot.MemberList.Holds()}
+	c.objects = objects{
+		ClusterOperator: o.ClusterOperator.Value, Etcd: o.Etcd.Value, Nodes: o.Nodes.Items, OtherNodes: o.OtherNodes.Items,
+		Pods: o.Pods.Items, Upgrading: o.Upgrading(),
+	}
 	// A row without a cluster ID is no answer of etcd.
 	c.Statuses = slices.DeleteFunc(slices.Clone(e.Statuses), func(s Status) bool { return s.ClusterID == 0 })
 	if c.At.IsZero() {
@@ -63,37 +88,10 @@ func newCluster(e Evidence) *cluster {
 				stamp(c.At)+", is used instead.")
 		}
 	}
-	votes := map[uint64]int{}
-	for _, s := range c.Statuses {
-		votes[s.ClusterID]++
-	}
-	for _, s := range c.Statuses {
-		if votes[s.ClusterID] > votes[c.id] {
-			c.id = s.ClusterID
-		}
-	}
-	if c.listed = len(c.Members) > 0 && c.id == c.ClusterID; c.listed {
-		for _, m := range c.Members {
-			c.members = append(c.members, &member{Member: m})
-		}
-	}
-	for i := range c.Health {
-		if m := c.memberAt(c.Health[i].Endpoint); m != nil {
-			m.health = &c.Health[i]
-		}
-	}
-	for i := range c.Statuses {
-		s := &c.Statuses[i]
-		m := c.memberAt(s.Endpoint)
-		if known := c.memberWithID(s.MemberID); m == nil && s.ClusterID == c.id {
-			m = known
-		}
-		if m != nil {
-			m.status = s
-		}
-	}
-	for _, m := range c.members {
-		c.complete(m)
+	if c.listed {
+		c.addMembers(seen.Etcd.Probes)
+	} else {
+		c.addEndpoints()
 	}
 	slices.SortStableFunc(c.members, func(a, b *member) int { return cmp.Compare(a.name, b.name) })
 	c.makeView()
@@ -114,19 +112,80 @@ func (c *cluster) newestTime() time.Time {
 	return newest
 }
 
-// memberAt returns the member at an endpoint, if there is exactly one. Without a member list, each endpoint stands for one.
-func (c *cluster) memberAt(endpoint string) *member {
-	there := slices.DeleteFunc(slices.Clone(c.members), func(m *member) bool {
-		return !slices.ContainsFunc(m.ClientURLs, func(u string) bool { return host(u) == host(endpoint) && port(u) == port(endpoint) })
-	})
-	if len(there) == 1 {
-		return there[0]
+func (c *cluster) addMembers(probes []observe.Probe) {
+	for _, known := range c.known.SortedMembers {
+		m := &member{
+			Member: Member{ID: uint64(known.ID), Name: known.Name, PeerURLs: known.PeerURLs, Learner: known.Learner},
+			// The pod has the member's name, also while its owner is unknown or ambiguous.
+			Owner: known.Owner, node: cmp.Or(string(known.NodeName), known.Name), unhealthy: known.CountsAs() == facts.Unhealthy,
+		}
+		if i := slices.IndexFunc(c.Members, func(row Member) bool { return row.ID == m.ID }); i >= 0 {
+			m.ClientURLs = c.Members[i].ClientURLs
+		}
+		if i := slices.IndexFunc(probes, func(p observe.Probe) bool { return p.Member == known.ID }); i >= 0 {
+			m.probe = probes[i]
+		}
+		if m.probe.Served == facts.Unknown {
+			// No decision rests on the rows of a damaged file, but they are still worth a finding.
+			m.probe = c.Probe(m.Member)
+		}
+		m.health, m.status = c.RowsOf(m.Member)
+		c.add(m)
 	}
-	if c.listed {
-		return nil
+}
+
+// addEndpoints lets each endpoint stand for a member. There are no facts about them, so no decision can disagree.
+func (c *cluster) addEndpoints() {
+	var endpoints []string
+	for _, h := range c.Health {
+		endpoints = append(endpoints, h.Endpoint)
 	}
-	c.members = append(c.members, &member{Member: Member{ClientURLs: []string{endpoint}}})
-	return c.members[len(c.members)-1]
+	votes := map[uint64]int{}
+	for _, s := range c.Statuses {
+		endpoints = append(endpoints, s.Endpoint)
+		if votes[s.ClusterID]++; votes[s.ClusterID] > votes[c.id] {
+			c.id = s.ClusterID
+		}
+	}
+	rows := etcdctl.Output{ClusterID: c.id, Health: c.Health, Statuses: c.Statuses}
+	for _, endpoint := range endpoints {
+		if c.hasMemberAt(endpoint) {
+			continue
+		}
+		m := &member{Member: Member{ClientURLs: []string{endpoint}}}
+		if m.health, m.status = rows.RowsOf(m.Member); m.status != nil {
+			m.ID, m.Learner = m.status.MemberID, m.status.Learner
+		}
+		m.Learner = m.Learner || m.health != nil && m.health.OfLearner()
+		if nodes := c.nodesAt(host(endpoint)); len(nodes) == 1 {
+			m.node = nodes[0]
+		}
+		m.probe = rows.Probe(m.Member)
+		c.add(m)
+	}
+}
+
+// add names a member, and says whether it answers. That is less than being healthy, which also needs its alarms.
+func (c *cluster) add(m *member) {
+	address := hex(m.ID)
+	if urls := slices.Concat(m.PeerURLs, m.ClientURLs); len(urls) > 0 {
+		address = host(urls[0])
+	}
+	m.name = cmp.Or(m.Name, m.node, address)
+	switch p := m.probe; {
+	case p.Served.Holds(), len(alarmsIn(p.Error)) > 0:
+		m.state = answers
+	case p.Served.Fails(), c.listed && m.Name == "" && len(m.ClientURLs) == 0, p.Status != nil && p.Status.Leader == 0:
+		m.state = fails
+	case p.Status != nil && m.health == nil:
+		m.state = answers
+	}
+	m.unhealthy = m.unhealthy || m.state == fails
+	c.members = append(c.members, m)
+}
+
+func (c *cluster) hasMemberAt(endpoint string) bool {
+	return slices.ContainsFunc(c.members, func(m *member) bool { return m.Serves(endpoint) })
 }
 
 func (c *cluster) memberWithID(id uint64) *member {
@@ -136,40 +195,6 @@ func (c *cluster) memberWithID(id uint64) *member {
 		}
 	}
 	return nil
-}
-
-// complete derives a member's name, node and state.
-func (c *cluster) complete(m *member) {
-	var address, why string
-	if urls := slices.Concat(m.PeerURLs, m.ClientURLs); len(urls) > 0 {
-		address = host(urls[0])
-	}
-	m.node = m.Name
-	if owners := c.nodesAt(address); c.node(m.Name) == nil && len(owners) == 1 {
-		m.node = owners[0]
-	}
-	m.name = cmp.Or(m.Name, m.node, address, hex(m.ID))
-	if m.health != nil {
-		why = m.health.Error
-	}
-	// etcdctl calls a learner unhealthy, and every member while there is an alarm, although they answered.
-	refused := strings.Contains(why, "rpc not supported for learner")
-	if !c.listed {
-		m.Learner = refused || m.status != nil && m.status.Learner
-		if m.status != nil {
-			m.ID = m.status.MemberID
-		}
-	}
-	switch {
-	case m.status != nil && m.status.ClusterID != c.id, c.listed && m.Name == "" && len(m.ClientURLs) == 0:
-		m.state = fails
-	case m.health != nil && (m.health.Healthy || refused || len(alarmsIn(why)) > 0 || why == "Unable to fetch the alarm list"):
-		m.state = answers
-	case m.health != nil, m.status != nil && m.status.Leader == 0:
-		m.state = fails
-	case m.status != nil:
-		m.state = answers
-	}
 }
 
 // voters returns the voting members that are in one of the states, or all of them.
@@ -217,15 +242,20 @@ func (c *cluster) nodesAt(address string) []string {
 	return found
 }
 
-// machineOf returns the name of a node's Machine, if it has one, and whether that is being deleted.
+// machineOf returns the name of the Machine of a node or of its member, if that is known, and whether it is being deleted.
 func (c *cluster) machineOf(node string) (name string, deleting bool) {
-	for i := range c.Machines {
-		if m := &c.Machines[i]; m.Status.NodeRef != nil && m.Status.NodeRef.Name == node {
-			return m.Name, m.DeletionTimestamp != nil
-		}
+	machine, _ := c.known.MachineOfNode(cmp.Or(c.known.Node(facts.NodeName(node)), &facts.Node{Name: facts.NodeName(node)}))
+	if i := slices.IndexFunc(c.members, func(m *member) bool { return m.node == node && m.Machine != nil }); i >= 0 {
+		machine = c.members[i].Machine
 	}
-	return "", false
+	if machine == nil || node == "" {
+		return "", false
+	}
+	return string(machine.Name), machine.Deleting
 }
+
+// desired is the desired number of control-plane nodes; 0 if unknown.
+func (c *cluster) desired() int { return c.known.Desired.Replicas }
 
 func (c *cluster) etcdPods() []*corev1.Pod {
 	var pods []*corev1.Pod
@@ -255,7 +285,7 @@ func (c *cluster) awaySince(node string) time.Time {
 
 // plannedWork says why a node's member may be away for a while; empty if there is no such reason, or if it takes too long.
 func (c *cluster) plannedWork(node string) string {
-	if machine, deleting := c.machineOf(node); deleting && c.Desired > 0 && len(c.voters(answers)) >= c.Desired {
+	if machine, deleting := c.machineOf(node); deleting && c.desired() > 0 && len(c.voters(answers)) >= c.desired() {
 		return "its Machine " + machine + " is being replaced"
 	}
 	if len(c.voters(fails)) > 1 || c.crashLoops(node) || !c.within(restartTimeout, c.awaySince(node)) {
@@ -295,7 +325,7 @@ func (c *cluster) joins(node string) bool {
 
 // changing reports whether an upgrade, a rollout or a replacement is in progress.
 func (c *cluster) changing() bool {
-	if c.Upgrading || c.Restoring || len(c.voters()) < len(c.members) || c.Desired > 0 && max(len(c.Nodes), len(c.Machines)) > c.Desired {
+	if c.Upgrading || c.Restoring || len(c.voters()) < len(c.members) || c.desired() > 0 && max(len(c.Nodes), len(c.known.Machines)) > c.desired() {
 		return true
 	}
 	return slices.ContainsFunc(c.Nodes, func(n corev1.Node) bool { return c.plannedWork(n.Name) != "" })
@@ -314,33 +344,15 @@ func addresses(n *corev1.Node) []string {
 	var all []string
 	for _, a := range n.Status.Addresses {
 		// A cleaned gather can have the same placeholder for all addresses.
-		_, err := netip.ParseAddr(a.Address)
-		if address := canonical(a.Address); a.Type == corev1.NodeInternalIP && err == nil && !slices.Contains(all, address) {
+		ip, err := netip.ParseAddr(a.Address)
+		if address := ip.Unmap().String(); a.Type == corev1.NodeInternalIP && err == nil && !slices.Contains(all, address) {
 			all = append(all, address)
 		}
 	}
 	return all
 }
 
-func canonical(address string) string {
-	if ip, err := netip.ParseAddr(address); err == nil {
-		return ip.Unmap().String()
-	}
-	return address
-}
-
-// parse also takes an endpoint without a scheme, as etcdctl does.
-func parse(endpoint string) *url.URL {
-	for _, text := range []string{endpoint, "//" + endpoint} {
-		if u, err := url.Parse(text); err == nil && u.Host != "" {
-			return u
-		}
-	}
-	return &url.URL{Host: endpoint}
-}
-
-func host(endpoint string) string { return canonical(parse(endpoint).Hostname()) }
-func port(endpoint string) string { return parse(endpoint).Port() }
+func host(endpoint string) string { return etcdctl.Host(endpoint) }
 func hex(id uint64) string        { return fmt.Sprintf("%x", id) }
 
 // argument returns a name for a command that a user may paste, or a placeholder if it is not the name of an object.

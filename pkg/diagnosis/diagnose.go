@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 // checks are ordered from causes to symptoms, which is the order of findings of equal severity.
@@ -26,9 +28,9 @@ var (
 	}
 )
 
-// Diagnose runs all checks.
-func Diagnose(e Evidence) *Report {
-	c := newCluster(e)
+// Diagnose runs all checks. It changes neither argument.
+func Diagnose(e Evidence, seen *observe.Observation) *Report {
+	c := newCluster(e, seen)
 	r := &Report{
 		Findings: []Finding{}, NotLookedAt: c.notLookedAt(), Notes: append([]string{}, c.Notes...),
 		Databases: c.databases(), Timelines: c.timelines(), Links: c.view.Links, LinksJudged: c.listed,
@@ -69,7 +71,7 @@ func (c *cluster) verdict(findings []Finding) (Verdict, string) {
 	if len(unknown) > 0 {
 		summary += "; the health of " + and(names(unknown)) + " is not known"
 		// etcdctl takes its endpoints from the pod's environment, which lacks a replacement that has just joined.
-		if c.Desired == 0 || up < c.Desired || slices.ContainsFunc(unknown, func(m *member) bool { return c.node(m.node) == nil }) {
+		if c.desired() == 0 || up < c.desired() || slices.ContainsFunc(unknown, func(m *member) bool { return c.node(m.node) == nil }) {
 			return CannotTell, summary
 		}
 	}

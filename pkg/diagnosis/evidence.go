@@ -3,12 +3,8 @@ package diagnosis
 import (
 	"time"
 
-	configv1 "github.com/openshift/api/config/v1"
-	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
-	operatorv1 "github.com/openshift/api/operator/v1"
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/etcdctl"
 )
 
 // Source is one kind of evidence. Its value is how a report names it.
@@ -37,7 +33,7 @@ type Origin struct {
 	Problem string
 }
 
-// Evidence is everything that was read. Readers copy what they find and judge nothing: rows of other clusters, of
+// Evidence is what was read besides the objects. Readers copy what they find and judge nothing: rows of other clusters, of
 // unknown members and without a member list all belong here.
 type Evidence struct {
 	// At is when the evidence was collected; zero if that is not recorded.
@@ -49,13 +45,8 @@ type Evidence struct {
 	// Notes are sentences about the input as a whole, such as that it was cleaned or is an Insights archive.
 	Notes []string
 
-	// ClusterID and Members are from the member list.
-	ClusterID uint64
-	Members   []Member
-	Health    []Health
-	Statuses  []Status
-	// Alarms are from the alarm list. Those that only an error text names are found by the checks.
-	Alarms       []Alarm
+	// Output is what etcdctl printed. Alarms that only an error text names are found by the checks.
+	etcdctl.Output
 	Certificates []Certificate
 	Alerts       []Alert
 	Logs         []*Log
@@ -67,61 +58,21 @@ type Evidence struct {
 	// FIPS says what shows the cluster to be in FIPS mode; empty if nothing does.
 	FIPS string
 
-	// The fields below are filled by package explain from the objects that were observed; readers leave them empty.
+	// The fields below are filled by package explain; readers leave them empty.
 
-	ClusterOperator *configv1.ClusterOperator
-	Etcd            *operatorv1.Etcd
-	// Nodes and Machines are those of the control plane; OtherNodes are the remaining Nodes.
-	Nodes, OtherNodes []corev1.Node
-	Machines          []machinev1beta1.Machine
-	// Pods are those of namespace openshift-etcd.
-	Pods []corev1.Pod
-	// Desired is the desired number of control-plane nodes; 0 if unknown.
-	Desired int
-	// Upgrading says that ClusterVersion is Progressing.
-	Upgrading bool
 	// Restoring says that the members of a restored cluster are rejoining by themselves.
 	Restoring bool
 	// Stock says that the stock operator runs the cluster.
 	Stock bool
 }
 
-// Member is one entry of the member list.
-type Member struct {
-	ID uint64
-	// Name is empty until the member has started.
-	Name                 string
-	PeerURLs, ClientURLs []string
-	Learner              bool
-}
-
-// Health is one row of `etcdctl endpoint health`, unchanged.
-type Health struct {
-	Endpoint string
-	Healthy  bool
-	Took     time.Duration
-	Error    string
-}
-
-// Status is one row of `etcdctl endpoint status`, unchanged.
-type Status struct {
-	Endpoint                    string
-	ClusterID, MemberID, Leader uint64
-	Learner                     bool
-	Version                     string
-	Revision                    int64
-	Term, Index, AppliedIndex   uint64
-	// Size, InUse and Quota are in bytes. etcd reports Quota since 3.6; without it, that of the pod is used.
-	Size, InUse, Quota int64
-	Errors             []string
-}
-
-// Alarm is one entry of the alarm list.
-type Alarm struct {
-	MemberID uint64
-	// Kind is NOSPACE or CORRUPT.
-	Kind string
-}
+// The rows of etcdctl's output.
+type (
+	Member = etcdctl.Member
+	Health = etcdctl.HealthRow
+	Status = etcdctl.StatusRow
+	Alarm  = etcdctl.Alarm
+)
 
 // Certificate is the validity of the certificate in one Secret of openshift-etcd.
 type Certificate struct {

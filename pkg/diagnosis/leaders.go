@@ -23,7 +23,7 @@ func unlistedMembers(c *cluster) []Finding {
 	for _, h := range c.Health {
 		nodes := c.nodesAt(host(h.Endpoint))
 		hasStatus := slices.ContainsFunc(c.Statuses, func(s Status) bool { return s.Endpoint == h.Endpoint })
-		if h.Healthy && !hasStatus && len(nodes) == 1 && c.memberAt(h.Endpoint) == nil && !c.hostsVoter(nodes[0]) {
+		if h.Healthy && !hasStatus && len(nodes) == 1 && !c.hasMemberAt(h.Endpoint) && !c.hostsVoter(nodes[0]) {
 			f.Members = append(f.Members, nodes[0])
 			f.Evidence = append(f.Evidence, c.cite(SourceHealth, "%s is healthy", nodes[0]))
 		}

@@ -14,15 +14,15 @@ import (
 // linksDegraded is the operator's condition about broken links.
 const linksDegraded = "EtcdPeerLinksDegraded"
 
-// makeView states the evidence as facts for the gate, with the links that nothing contradicts. A member that was not
-// asked counts as healthy.
+// makeView states the best case for the gate, so that a finding claims only what is proved: a member counts as healthy
+// unless it is known not to be, and a link works unless it is reported as broken and nothing contradicts that.
 func (c *cluster) makeView() {
 	s := &facts.Snapshot{MemberList: facts.True}
 	for _, m := range c.members {
 		member := facts.Member{
 			ID: facts.MemberID(m.ID), Name: m.name, Learner: m.Learner, Started: true, Health: facts.Healthy, Corrupt: facts.False,
 		}
-		if m.state == fails {
+		if m.unhealthy {
 			member.Health = facts.Unhealthy
 		} else if m.status != nil && m.status.Leader == m.ID {
 			s.Leader = member.ID

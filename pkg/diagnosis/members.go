@@ -105,6 +105,9 @@ func alarms(c *cluster) []Finding {
 	for _, h := range c.Health {
 		note(c.cite(SourceHealth, "%s: %s", h.Endpoint, h.Error), alarmsIn(h.Error)...)
 	}
+	for _, m := range c.members {
+		note(c.cite(SourceHealth, "%s: %s", m.name, m.probe.Error), alarmsIn(m.probe.Error)...)
+	}
 	// A condition may outlast the alarm that it quotes, so it only counts if etcd itself was not asked.
 	if !c.read(SourceAlarms) && len(c.voters(answers)) == 0 {
 		for _, k := range c.badConditions() {
@@ -151,7 +154,8 @@ func (c *cluster) repairData() string {
 // lostQuorum reports whether so many voters fail that the others are no quorum.
 func (c *cluster) lostQuorum() bool {
 	// Without health checks, a host that is down only lacks its row in the status.
-	leaderless := len(c.Health) == 0 && len(c.voters(answers)) == 0 && len(c.Statuses) > 0
+	checked := slices.ContainsFunc(c.members, func(m *member) bool { return m.probe.Served != facts.Unknown })
+	leaderless := !checked && len(c.voters(answers)) == 0 && len(c.Statuses) > 0
 	return len(c.voters(fails)) > 0 && (!gate.HasQuorum(c.view) || leaderless)
 }
 
@@ -160,10 +164,11 @@ func quorumLost(c *cluster) []Finding {
 		return nil
 	}
 	all, failing := len(c.voters()), c.voters(fails)
+	healthy := slices.DeleteFunc(c.voters(answers), func(m *member) bool { return m.unhealthy })
 	f := Finding{
 		Code: QuorumLost, Severity: Outage, Members: names(failing),
 		Message: fmt.Sprintf("quorum is lost: %d of %d voting members are healthy (etcd needs %d)",
-			len(c.voters(answers)), all, facts.Quorum(all)),
+			len(healthy), all, facts.Quorum(all)),
 		Remedy: "delete nothing, and keep every member. Bring the hosts back and start etcd on them. If they are lost for good, see " +
 			c.manual("restore.md", "Disaster recovery"),
 	}
@@ -191,8 +196,8 @@ func quorumLost(c *cluster) []Finding {
 
 func (c *cluster) whyDown(m *member) []Citation {
 	var why []Citation
-	if m.health != nil && !m.health.Healthy {
-		why = append(why, c.cite(SourceHealth, "%s", words(": ", m.name, m.health.Error)))
+	if m.probe.Served.Fails() {
+		why = append(why, c.cite(SourceHealth, "%s", words(": ", m.name, m.probe.Error)))
 	}
 	if m.status != nil && m.status.Leader == 0 {
 		why = append(why, c.cite(SourceStatus, "%s answers, but has no leader", m.name))
@@ -298,11 +303,11 @@ func slowAnswers(c *cluster) []Finding {
 
 func memberCount(c *cluster) []Finding {
 	voters := names(c.voters())
-	if !c.listed || len(voters) >= c.Desired {
+	if !c.listed || len(voters) >= c.desired() {
 		return nil
 	}
 	f := Finding{
-		Code: "TooFewMembers", Severity: Warning, Message: fmt.Sprintf("etcd has %d of %d voting members", len(voters), c.Desired),
+		Code: "TooFewMembers", Severity: Warning, Message: fmt.Sprintf("etcd has %d of %d voting members", len(voters), c.desired()),
 		Evidence: []Citation{c.cite(SourceMemberList, "the voting members are %s", and(voters))},
 		Remedy:   "drain no control-plane node. Add one, or find out why one that exists has no member",
 	}

@@ -7,8 +7,9 @@ import (
 	"slices"
 	"time"
 
-	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 func duplicateNames(c *cluster) []Finding {
@@ -76,7 +77,7 @@ func movedAddresses(c *cluster) []Finding {
 			f.Remedy = "if its host runs, restart the kubelet there to register the Node again"
 		case node == nil || len(addresses(node)) == 0:
 			continue
-		case len(owners) == 0:
+		case len(owners) == 0 || m.State != facts.OwnerAmbiguous:
 			f.Message = fmt.Sprintf("member %s has the peer address %s, but its Node has %s", m.name, address, and(addresses(node)))
 		default:
 			f.Message = fmt.Sprintf("the owner of member %s is ambiguous: by name it is %s, but its address %s has moved to %s",
@@ -84,6 +85,8 @@ func movedAddresses(c *cluster) []Finding {
 			if c.hostsVoter(owners[0]) {
 				f.Message += ", which has a member of its own"
 			}
+		}
+		if len(owners) > 0 {
 			f.Evidence = append(f.Evidence, c.cite(SourceNodes, "InternalIP %s is in the status of %s", address, and(owners)))
 		}
 		found = append(found, f)
@@ -128,12 +131,12 @@ func nodeConditions(c *cluster) []Finding {
 
 // nodeCount allows for a replacement, which adds one Node for up to a day, or one for each Machine that is being deleted.
 func nodeCount(c *cluster) []Finding {
-	if c.Desired == 0 || len(c.Nodes) <= c.Desired {
+	if c.desired() == 0 || len(c.Nodes) <= c.desired() {
 		return nil
 	}
 	var all, workers, withoutMachine []string
-	usesMachines := slices.ContainsFunc(c.Machines, func(m machinev1beta1.Machine) bool { return m.Status.NodeRef != nil })
-	surplus, replacing := len(c.Nodes)-c.Desired, false
+	usesMachines := slices.ContainsFunc(c.known.Machines, func(m facts.Machine) bool { return m.NodeRef != "" })
+	surplus, replacing := len(c.Nodes)-c.desired(), false
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
 		all, replacing = append(all, n.Name), replacing || c.within(recurring, n.CreationTimestamp.Time)
@@ -149,7 +152,7 @@ func nodeCount(c *cluster) []Finding {
 	slices.Sort(all)
 	f := Finding{
 		Code: "TooManyControlPlaneNodes", Severity: Warning,
-		Message: fmt.Sprintf("there are %d control-plane Nodes where %d are desired", len(all), c.Desired),
+		Message: fmt.Sprintf("there are %d control-plane Nodes where %d are desired", len(all), c.desired()),
 		Evidence: []Citation{c.cite(SourceNodes,
 			"%s have the label node-role.kubernetes.io/master or node-role.kubernetes.io/control-plane", and(all))},
 		Remedy: "every Node with that label can get an etcd member. If it is on a worker by mistake, take it off while that Node hosts no member",

@@ -503,7 +503,9 @@ func (b *builder) warnings() []Warning {
 		if errors.As(err, new(*facts.InputError)) {
 			why = InputUnreadable
 		}
-		warnings = append(warnings, Warning{why, err.Error()})
+		if !slices.ContainsFunc(b.Warnings, func(w Warning) bool { return w.Message == err.Error() }) {
+			warnings = append(warnings, Warning{why, err.Error()})
+		}
 	}
 	for _, f := range b.found() {
 		warnings = append(warnings, Warning{string(f.Reason), withRemedy(b.finding(f).Message, b.unblock(f))})

@@ -26,8 +26,3 @@ func statusCondition(
 	}
 	return nil
 }
-
-func conditionIsTrue(all []configv1.ClusterOperatorStatusCondition, name configv1.ClusterStatusConditionType) bool {
-	c := statusCondition(all, name)
-	return c != nil && c.Status == configv1.ConditionTrue
-}

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	configv1 "github.com/openshift/api/config/v1"
 	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
@@ -47,62 +46,40 @@ func isOurPod(pod corev1.Pod) bool {
 	})
 }
 
-// withObjects completes what a reader has collected.
-func withObjects(e diagnosis.Evidence, o *observe.Objects) diagnosis.Evidence {
-	e.ClusterOperator, e.Etcd, e.Stock = o.ClusterOperator.Value, o.Etcd.Value, StockInCharge(o)
-	e.Nodes, e.OtherNodes, e.Machines, e.Pods = o.Nodes.Items, o.OtherNodes.Items, o.ControlPlaneMachines(), o.Pods.Items
-	e.Upgrading = o.ClusterVersion.Exists.Holds() && conditionIsTrue(o.ClusterVersion.Value.Status.Conditions, configv1.OperatorProgressing)
-	return e
-}
-
-// withOperatorState discounts the links in a report that the operator no longer updates.
-func withOperatorState(e diagnosis.Evidence, o *observe.Objects) diagnosis.Evidence {
-	if HandedBack(o) {
+// diagnose adds what is known of the operator to the evidence. A report of links counts only while somebody updates it.
+func diagnose(e diagnosis.Evidence, seen *observe.Observation) *diagnosis.Report {
+	o := &seen.Objects
+	switch {
+	case seen.Snapshot.LinksAsked:
+		e.Links, e.LinksFrom = facts.NewView(&seen.Snapshot).BrokenLinks(), "the members' probes"
+	case HandedBack(o):
 		e.Links = nil
+	case o.Etcd.Exists.Holds() && Stopped(o.Etcd.Value.Spec.ManagementState):
+		e.LinksStale = true
 	}
-	e.LinksStale = e.LinksStale || o.Etcd.Exists.Holds() && Stopped(o.Etcd.Value.Spec.ManagementState)
-	return e
+	return diagnosis.Diagnose(e, seen)
 }
 
-// Diagnose judges the health of an observed cluster, and corrects its Snapshot where the evidence shows more than the one
-// pass that the Snapshot was made from.
+// Diagnose judges the health of an observed cluster, and corrects its Snapshot where the evidence shows more.
+//
+// Deprecated: use Inspect, which changes nothing.
 func Diagnose(evidence diagnosis.Evidence, seen *observe.Observation) *diagnosis.Report {
-	s := &seen.Snapshot
-	evidence = withObjects(evidence, &seen.Objects)
-	evidence.Desired, evidence.Restoring = s.Desired.Replicas, seen.Etcd.GrowsBack()
-	if s.LinksAsked {
-		evidence.Links, evidence.LinksFrom = facts.NewView(s).BrokenLinks(), "the members' probes"
-	} else {
-		evidence = withOperatorState(evidence, &seen.Objects)
-	}
-	report := diagnosis.Diagnose(evidence)
-	if !s.LinksAsked {
-		s.Links = report.Links
-	}
-	s.VotersAgree = facts.True
-	for _, f := range report.Findings {
-		switch {
-		case f.Code == diagnosis.RevisionsDiffer:
-			s.VotersAgree, s.Deviation = facts.False, f.Message
-		case f.Code == diagnosis.SplitBrain && !slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.OtherCluster != 0 }):
-			// The member list may be that of the wrong side.
-			s.MemberList, s.Members, s.Leader = facts.Unknown, nil, 0
-		}
-	}
-	return report
+	i := inspect(*seen, evidence, nil)
+	seen.Snapshot = i.Snapshot
+	return i.Diagnosis
 }
 
 // Diagnose adds the verdict to a document that the operator published. If etcd itself was not asked, the document's
 // members stand in, as long as the operator keeps it current.
 func (e *Explanation) Diagnose(evidence diagnosis.Evidence, o *observe.Objects) {
-	evidence = withObjects(evidence, o)
-	evidence.Desired, evidence.Restoring, evidence.Stock = ptr.Deref(e.Facts.DesiredReplicas, 0), e.growsBack(), false
+	seen := observe.Once(observe.Pass{At: evidence.At, Objects: *o, Etcd: evidence.Reading()})
+	seen.Snapshot.Desired.Replicas, evidence.Restoring = ptr.Deref(e.Facts.DesiredReplicas, 0), e.growsBack()
 	if len(evidence.Health)+len(evidence.Statuses) == 0 && e.Facts.MembersKnown && e.Current() {
-		e.addMembers(&evidence)
+		e.addMembers(&evidence, &seen)
 	}
 	e.addLinks(&evidence)
 	evidence.LinksStale = evidence.LinksStale || !e.Current()
-	e.Diagnosis = diagnosis.Diagnose(withOperatorState(evidence, o))
+	e.Diagnosis = diagnose(evidence, &seen)
 }
 
 // Current reports whether the operator keeps the document up to date, as far as is known.
@@ -111,24 +88,32 @@ func (e *Explanation) Current() bool {
 		!Stopped(operatorv1.ManagementState(e.Facts.ManagementState))
 }
 
-// addMembers states what the document says about members as the rows that etcdctl would give.
-func (e *Explanation) addMembers(evidence *diagnosis.Evidence) {
+// addMembers takes the facts about members from the document.
+func (e *Explanation) addMembers(evidence *diagnosis.Evidence, seen *observe.Observation) {
 	sources := map[diagnosis.Source]diagnosis.Origin{}
 	maps.Copy(sources, evidence.Sources)
 	for _, source := range []diagnosis.Source{diagnosis.SourceMemberList, diagnosis.SourceHealth, diagnosis.SourceAlarms} {
 		sources[source] = diagnosis.Origin{File: "ConfigMap " + ConfigMap}
 	}
-	evidence.Sources, evidence.Members = sources, nil
+	evidence.Sources = sources
+	s := &seen.Snapshot
+	s.MemberList, s.Members, seen.Etcd.Probes = facts.True, nil, nil
 	for _, m := range e.Members {
 		id, _ := strconv.ParseUint(m.MemberID, 16, 64)
-		member := diagnosis.Member{ID: id, Name: m.Name, PeerURLs: m.PeerURLs, Learner: !m.Voting}
-		if m.Started {
-			member.ClientURLs = []string{m.MemberID}
+		member := facts.Member{
+			ID: facts.MemberID(id), Name: m.Name, PeerURLs: m.PeerURLs, Started: m.Started, Learner: !m.Voting,
+			Corrupt: facts.Known(slices.Contains(m.Alarms, "CORRUPT")),
 		}
-		evidence.Members = append(evidence.Members, member)
-		if healthy := m.Health == "Healthy"; m.Started && (m.Health != "Unknown" || e.Quorum.Held.Fails()) {
-			evidence.Health = append(evidence.Health, diagnosis.Health{Endpoint: m.MemberID, Healthy: healthy, Error: string(m.Error)})
+		// The operator has already reported a URL that cannot be parsed.
+		member.PeerAddresses, _ = facts.PeerAddresses(m.Name, m.PeerURLs)
+		probe := observe.Probe{Member: member.ID, Error: string(m.Error)}
+		switch {
+		case m.Health == healthWords[facts.Healthy]:
+			member.Health, probe.Served = facts.Healthy, facts.True
+		case m.Health == healthWords[facts.Unhealthy], m.Started && e.Quorum.Held.Fails():
+			member.Health, probe.Served = facts.Unhealthy, facts.False
 		}
+		s.Members, seen.Etcd.Probes = append(s.Members, member), append(seen.Etcd.Probes, probe)
 		for _, kind := range m.Alarms {
 			evidence.Alarms = append(evidence.Alarms, diagnosis.Alarm{MemberID: id, Kind: kind})
 		}
@@ -137,10 +122,11 @@ func (e *Explanation) addMembers(evidence *diagnosis.Evidence) {
 
 var alarmNames = map[etcdclient.AlarmKind]string{etcdclient.AlarmNoSpace: "NOSPACE", etcdclient.AlarmCorrupt: "CORRUPT"}
 
-// EvidenceOf returns the evidence in one pass of the operator's own observer.
+// EvidenceOf returns the evidence in one pass of the operator's own observer: the statuses and alarms that etcd gave.
 func EvidenceOf(seen *observe.Observation) diagnosis.Evidence {
 	etcd, o := &seen.Etcd, &seen.Objects
-	e := diagnosis.Evidence{At: seen.Snapshot.ObservedAt, ClusterID: etcd.ClusterID, Sources: map[diagnosis.Source]diagnosis.Origin{}}
+	e := diagnosis.Evidence{At: seen.Snapshot.ObservedAt, Sources: map[diagnosis.Source]diagnosis.Origin{}}
+	e.ClusterID = etcd.ClusterID
 	for source, read := range map[diagnosis.Source]facts.Fact{
 		diagnosis.SourceMemberList: etcd.MemberList, diagnosis.SourceHealth: etcd.MemberList, diagnosis.SourceStatus: etcd.MemberList,
 		diagnosis.SourceAlarms: etcd.MemberList, diagnosis.SourceClusterOperator: o.ClusterOperator.Exists,
@@ -157,9 +143,6 @@ func EvidenceOf(seen *observe.Observation) diagnosis.Evidence {
 			continue
 		}
 		p := etcd.Probes[i]
-		if p.Served != facts.Unknown {
-			e.Health = append(e.Health, diagnosis.Health{Endpoint: m.ClientURLs[0], Healthy: p.Served.Holds(), Error: p.Error})
-		}
 		row := diagnosis.Status{Endpoint: m.ClientURLs[0], ClusterID: cmp.Or(p.OtherCluster, etcd.ClusterID), MemberID: uint64(m.ID)}
 		if s := p.Status; s != nil {
 			// Revisions are left out: without the committed index they cannot be compared under load.

@@ -30,22 +30,30 @@ type Preflight struct {
 
 // NewPreflight asks the same decisions as the operator: what they say of the cluster as it is, and what they would say of a new
 // revision. faults are what could not be read.
+//
+// Deprecated: use Inspection.Preflight, which also diagnoses etcd.
 func NewPreflight(o *observe.Objects, s facts.Snapshot, faults []error) Preflight {
 	var p Preflight
 	p.check(o, s, faults, true)
 	return p
 }
 
-// NewPreflightWithEvidence is NewPreflight with a diagnosis first. unread says why files of a gather were not read.
+// NewPreflightWithEvidence is Inspection.Preflight for a pass of the operator's own observer. unread says why parts were not read.
 func NewPreflightWithEvidence(seen observe.Observation, evidence diagnosis.Evidence, unread map[string]string) Preflight {
+	return inspect(seen, evidence, unread).Preflight()
+}
+
+// Preflight reports the diagnosis, and asks the same decisions as the operator: about the cluster as it is, and about a
+// new revision.
+func (i *Inspection) Preflight() Preflight {
 	var p Preflight
-	report := Diagnose(evidence, &seen)
+	report := i.Diagnosis
 	p.diagnosis(report)
-	if evidence.FIPS != "" {
-		p.Against = append(p.Against, "the cluster is in FIPS mode ("+evidence.FIPS+"), and this operator's image is not a FIPS build")
+	if i.fips != "" {
+		p.Against = append(p.Against, "the cluster is in FIPS mode ("+i.fips+"), and this operator's image is not a FIPS build")
 	}
 	unsound := report.Has(diagnosis.SplitBrain, diagnosis.QuorumLost, diagnosis.RevisionsDiffer, diagnosis.AlarmRaised, diagnosis.MemberRestarting)
-	p.check(&seen.Objects, seen.Snapshot, seen.Faults, !unsound)
+	p.check(&i.Objects, i.Snapshot, i.Faults, !unsound)
 	if report.Verdict != diagnosis.Healthy {
 		// The rules count members that answer as healthy, which would contradict the findings.
 		p.Well = nil
@@ -54,8 +62,8 @@ func NewPreflightWithEvidence(seen observe.Observation, evidence diagnosis.Evide
 		return p
 	}
 	// A missing file matters only if something could not be proved.
-	for _, part := range sortedKeys(unread) {
-		if why := unread[part]; !slices.Contains(p.Notes, why) && (part != "Machine" || !seen.Snapshot.MachineAPI.Fails()) {
+	for _, part := range sortedKeys(i.unread) {
+		if why := i.unread[part]; !slices.Contains(p.Notes, why) && (part != "Machine" || !i.Snapshot.MachineAPI.Fails()) {
 			p.Notes = append(p.Notes, why)
 		}
 	}
@@ -107,7 +115,7 @@ func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, 
 	if o.Etcd.Exists.Holds() && Stopped(o.Etcd.Value.Spec.ManagementState) {
 		p.Against = append(p.Against, fmt.Sprintf("spec.managementState of the etcd resource is %s, so this operator would write nothing", o.Etcd.Value.Spec.ManagementState))
 	}
-	if o.ClusterVersion.Exists.Holds() && conditionIsTrue(o.ClusterVersion.Value.Status.Conditions, configv1.OperatorProgressing) {
+	if o.Upgrading() {
 		p.Against = append(p.Against, "the cluster is being upgraded: wait until ClusterVersion version is no longer Progressing")
 	}
 	if sound && p.known(o, &s) {

@@ -2,6 +2,7 @@ package observe
 
 import (
 	"net/netip"
+	"slices"
 
 	configv1 "github.com/openshift/api/config/v1"
 	configv1alpha1 "github.com/openshift/api/config/v1alpha1"
@@ -82,6 +83,14 @@ type Objects struct {
 	EtcdBackups List[operatorv1alpha1.EtcdBackup]
 	// Backups are schedules for them.
 	Backups List[configv1alpha1.Backup]
+}
+
+// Upgrading reports whether ClusterVersion is Progressing.
+func (o *Objects) Upgrading() bool {
+	return o.ClusterVersion.Exists.Holds() &&
+		slices.ContainsFunc(o.ClusterVersion.Value.Status.Conditions, func(c configv1.ClusterOperatorStatusCondition) bool {
+			return c.Type == configv1.OperatorProgressing && c.Status == configv1.ConditionTrue
+		})
 }
 
 // Etcd is one reading of etcd.

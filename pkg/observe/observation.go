@@ -21,6 +21,16 @@ type Observation struct {
 	Faults []error
 }
 
+// Once returns the facts of a single reading that has no earlier passes, such as a must-gather.
+func Once(p Pass) Observation {
+	seen := Observation{Objects: p.Objects, Etcd: p.Etcd}
+	seen.Snapshot, seen.Faults = Snapshot(p, ElapsedMemory())
+	if stored := p.Etcd.Restore.Value; stored != nil {
+		seen.Etcd.Restore = Found(new(stored.After(&seen.Snapshot)))
+	}
+	return seen
+}
+
 // NamedNodes returns the names of Nodes that members, control-plane Machines and API servers refer to, each once and in
 // order. Whether these exist matters even if they are no control-plane Nodes.
 func NamedNodes(objects Objects, etcd Etcd) []facts.NodeName {

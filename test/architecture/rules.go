@@ -99,7 +99,7 @@ var rules = []Rule{
 		Name:    "explain observes as the operator does",
 		Why:     "facts that were read in another way would make what explain says another opinion than the operator's",
 		Applies: func(p string) bool { return p == "cmd/cli/explain" },
-		Faults:  missing("pkg/observe", "pkg/decide", "pkg/explain"),
+		Faults:  missing("pkg/decide", "pkg/explain"),
 	},
 	{
 		Name:    "only what carries out or explains decisions knows the cores",

@@ -15,7 +15,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
-	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
 
@@ -134,44 +133,33 @@ func fromDirectory(path string) (*explain.Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
-	return judge(gathered), nil
+	published, unreadable := publishedIn(gathered)
+	return judge(gathered, published, unreadable), nil
 }
 
 // judge diagnoses what was gathered. It adds what the operator published, or else asks the operator's rules itself.
-func judge(gathered *mustgather.Gathered) *explain.Explanation {
-	published, unreadable := publishedIn(gathered)
+// unreadable says why there is no published document, if it is damaged.
+func judge(gathered *mustgather.Gathered, published *explain.Explanation, unreadable error) *explain.Explanation {
 	if published != nil {
-		// What could not be read may have shown that the operator was gone.
-		for _, w := range gathered.Warnings {
-			if w.Reason == mustgather.FileUnreadable {
-				published.Warnings = append(published.Warnings, explain.Warning(w))
-			}
-		}
-		published.Diagnose(gathered.Evidence, &gathered.Objects)
-		if !outdated(published) {
+		if published.Diagnose(gathered.Evidence, &gathered.Objects); !outdated(published) {
 			return published
 		}
+		// Only the Lease may show that nobody updates the links.
+		gathered.Evidence.LinksStale = gathered.Evidence.LinksStale || !published.Current()
 	}
-	seen := observe.Observation{Objects: gathered.Objects, Etcd: gathered.Etcd}
-	seen.Snapshot, seen.Faults = observe.Snapshot(observe.Pass{
-		At: gathered.At, Objects: gathered.Objects, Etcd: gathered.Etcd, OperatorVersion: gathered.OperatorVersion,
-	}, observe.ElapsedMemory())
-	if restore := gathered.Etcd.Restore.Value; restore != nil {
-		*restore = restore.After(&seen.Snapshot)
-	}
-	report := explain.Diagnose(gathered.Evidence, &seen)
+	seen := explain.Inspect(gathered)
 	in := explain.Input{
-		Decisions: decide.About(seen.Snapshot), Objects: gathered.Objects, Etcd: gathered.Etcd, Source: explain.SourceDirectory, Assumed: assumed,
+		Decisions: decide.About(seen.Snapshot), Objects: seen.Objects, Etcd: seen.Etcd, Source: explain.SourceDirectory, Assumed: assumed,
 		Faults: seen.Faults, Unread: gathered.Unread, Budgets: gathered.Budgets,
-		Diagnosis: report, StockOperator: published == nil && explain.StockInCharge(&gathered.Objects),
+		Diagnosis: seen.Diagnosis, StockOperator: published == nil && explain.StockInCharge(&seen.Objects),
 	}
-	if seen.Snapshot.VotersAgree.Holds() && !report.Has(diagnosis.SplitBrain) {
+	if seen.Snapshot.VotersAgree.Holds() && !seen.Diagnosis.Has(diagnosis.SplitBrain) {
 		in.Assumed = append(slices.Clone(assumed), "the voters hold the same data: their revisions are compared, but not their hashes")
 	}
 	for _, w := range gathered.Warnings {
 		in.Warnings = append(in.Warnings, explain.Warning(w))
 	}
-	if published != nil && published.LinksOutdated() && gathered.Evidence.LinksStale {
+	if published != nil && published.LinksOutdated() && gathered.Evidence.LinksStale && !stopped(gathered) {
 		in.Warnings = append(in.Warnings, explain.Warning{
 			Reason: explain.OperatorNotRunning, Message: "the operator does not run; see the pods of " + operatorNamespace,
 		})
@@ -192,17 +180,29 @@ func outdated(published *explain.Explanation) bool {
 
 // publishedIn returns the operator's document; nil if there is none, or if the operator was stopped or rolled back.
 func publishedIn(gathered *mustgather.Gathered) (*explain.Explanation, error) {
-	etcd := gathered.Objects.Etcd
 	i := slices.IndexFunc(gathered.ConfigMaps, func(c corev1.ConfigMap) bool { return c.Name == explain.ConfigMap })
-	if i < 0 || !etcd.Exists.Holds() || explain.Stopped(etcd.Value.Spec.ManagementState) || explain.HandedBack(&gathered.Objects) {
+	if i < 0 || !gathered.Objects.Etcd.Exists.Holds() || stopped(gathered) || explain.HandedBack(&gathered.Objects) {
 		return nil, nil
 	}
 	document, err := documentIn(&gathered.ConfigMaps[i])
-	if err != nil || !gathered.OperatorGone {
-		return document, err
+	if err != nil {
+		return nil, err
 	}
-	warnNotRunning(document, "the operator has no ready pod", gathered.At, "before the files were gathered")
+	if gathered.OperatorGone {
+		warnNotRunning(document, "the operator has no ready pod", gathered.At, "before the files were gathered")
+	}
+	// What could not be read may have shown that the operator was gone.
+	for _, w := range gathered.Warnings {
+		if w.Reason == mustgather.FileUnreadable {
+			document.Warnings = append(document.Warnings, explain.Warning(w))
+		}
+	}
 	return document, nil
+}
+
+func stopped(gathered *mustgather.Gathered) bool {
+	etcd := gathered.Objects.Etcd
+	return etcd.Exists.Holds() && explain.Stopped(etcd.Value.Spec.ManagementState)
 }
 
 // warnNotRunning says why nobody keeps a document current, and how old it is at a time; relative follows the age in the sentence.

@@ -8,26 +8,19 @@ import (
 	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
-	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
 
 const (
 	operatorNamespace = "openshift-etcd-operator"
-	// stale is how long ago the Lease of an operator that runs may have been renewed: clocks differ.
-	stale = 5 * time.Minute
-
-	documentPath = "/api/v1/namespaces/" + explain.Namespace + "/configmaps/" + explain.ConfigMap
-	etcdPath     = "/apis/operator.openshift.io/v1/etcds/cluster"
-	leasePath    = "/apis/coordination.k8s.io/v1/namespaces/" + operatorNamespace + "/leases/openshift-cluster-etcd-operator-lock"
+	documentPath      = "/api/v1/namespaces/" + explain.Namespace + "/configmaps/" + explain.ConfigMap
+	etcdPath          = "/apis/operator.openshift.io/v1/etcds/cluster"
 )
 
 func connect(connection *command.Connection) (*livegather.Cluster, error) {
@@ -52,15 +45,11 @@ func explainCluster(ctx context.Context, cluster *livegather.Cluster) (*explain.
 	if err != nil {
 		return nil, err
 	}
-	// If there is no readable document, judge says why.
-	if document, err := published(ctx, cluster.Get, time.Now()); err == nil && !explain.HandedBack(&gathered.Objects) {
-		if document.Diagnose(gathered.Evidence, &gathered.Objects); !outdated(document) {
-			return document, nil
-		}
-		// Only the Lease may show that nobody updates the links.
-		gathered.Evidence.LinksStale = gathered.Evidence.LinksStale || !document.Current()
+	var document *explain.Explanation
+	if !explain.HandedBack(&gathered.Objects) {
+		document, err = published(ctx, cluster.Get, time.Now())
 	}
-	document := judge(gathered)
+	document = judge(gathered, document, err)
 	if document.Source == explain.SourceDirectory {
 		document.Source = explain.SourceCluster
 		document.Assumed = slices.DeleteFunc(slices.Clone(document.Assumed), func(a string) bool { return a == listsAreComplete })
@@ -70,21 +59,18 @@ func explainCluster(ctx context.Context, cluster *livegather.Cluster) (*explain.
 
 // unreachable returns the document about a cluster that could not be read.
 func unreachable(err error) *explain.Explanation {
-	report := diagnosis.Diagnose(diagnosis.Evidence{})
-	report.Summary = err.Error()
-	document := explain.New(explain.Input{
-		Decisions: decide.About(facts.Snapshot{ObservedAt: time.Now()}), Source: explain.SourceCluster, Diagnosis: report,
-	})
+	seen := explain.Inspect(&mustgather.Gathered{At: time.Now()})
+	seen.Diagnosis.Summary = err.Error()
+	document := explain.New(explain.Input{Decisions: decide.About(seen.Snapshot), Source: explain.SourceCluster, Diagnosis: seen.Diagnosis})
 	return &document
 }
 
-// published reads the operator's document, and whether the operator still acts. It needs no right to list anything.
-func published(
-	ctx context.Context, get func(ctx context.Context, path string, into any) error, now time.Time,
-) (*explain.Explanation, error) {
+// published reads the operator's document, and whether the operator still acts. It needs no right to list anything. The
+// document is nil if there is none to read, and the error says that it is damaged.
+func published(ctx context.Context, get livegather.Getter, now time.Time) (*explain.Explanation, error) {
 	var configMap corev1.ConfigMap
-	if err := get(ctx, documentPath, &configMap); err != nil {
-		return nil, err
+	if get(ctx, documentPath, &configMap) != nil {
+		return nil, nil
 	}
 	document, err := documentIn(&configMap)
 	if err != nil {
@@ -99,14 +85,10 @@ func published(
 	} else if explain.Stopped(etcd.Spec.ManagementState) {
 		document.Facts.ManagementState = explain.Text(etcd.Spec.ManagementState)
 	}
-	var held coordinationv1.Lease
-	switch err := get(ctx, leasePath, &held); {
-	case apierrors.IsNotFound(err):
-		warnNotRunning(document, "the operator does not run: it has no Lease", now, "ago")
-	case err != nil:
+	if why, err := livegather.OperatorAway(ctx, get, now); err != nil {
 		unknown("whether the operator runs", err)
-	case held.Spec.RenewTime != nil && now.Sub(held.Spec.RenewTime.Time) > stale:
-		warnNotRunning(document, "the operator has not renewed its Lease since "+held.Spec.RenewTime.UTC().Format(time.RFC3339), now, "ago")
+	} else if why != "" {
+		warnNotRunning(document, why, now, "ago")
 	}
 	return document, nil
 }

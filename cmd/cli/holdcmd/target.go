@@ -110,15 +110,17 @@ func (t *target) resume(c *cobra.Command) error {
 		return err
 	}
 	// Say what is left, because work does not resume while another hold is in force.
-	left := []facts.Hold{observe.HoldOf("", t.etcd.Annotations, time.Now())}
+	var nodes corev1.NodeList
 	if t.node == "" {
-		var nodes corev1.NodeList
 		if err := t.cluster.Get(c.Context(), nodesPath, &nodes); err != nil {
 			c.PrintErrln("WARNING: cannot check for holds on nodes:", explain.Printable(err.Error()))
 		}
-		for _, n := range nodes.Items {
-			left = append(left, observe.HoldOf(facts.NodeName(n.Name), n.Annotations, time.Now()))
-		}
+	}
+	objects := observe.Objects{Etcd: observe.Found(&t.etcd), Nodes: observe.List[corev1.Node]{Items: nodes.Items}}
+	seen := observe.Once(observe.Pass{At: time.Now(), Objects: objects})
+	left := []facts.Hold{seen.Snapshot.Hold}
+	for _, n := range seen.Snapshot.Nodes {
+		left = append(left, n.Hold)
 	}
 	for _, h := range left {
 		if h.InForce && h.On != t.node {

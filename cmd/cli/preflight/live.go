@@ -18,5 +18,5 @@ func throughAPIServer(ctx context.Context, connection *command.Connection) (expl
 	if err != nil {
 		return explain.Preflight{}, err
 	}
-	return judge(gathered), nil
+	return explain.Inspect(gathered).Preflight(), nil
 }

@@ -93,16 +93,7 @@ func fromDirectory(path string) (explain.Preflight, error) {
 	if err != nil {
 		return explain.Preflight{}, err
 	}
-	return judge(gathered), nil
-}
-
-func judge(gathered *mustgather.Gathered) explain.Preflight {
-	seen := observe.Observation{Objects: gathered.Objects, Etcd: gathered.Etcd}
-	seen.Snapshot, seen.Faults = observe.Snapshot(observe.Pass{
-		At: gathered.At, Objects: gathered.Objects, Etcd: gathered.Etcd, OperatorVersion: gathered.OperatorVersion,
-	}, observe.ElapsedMemory())
-	seen.Faults = append(seen.Faults, gathered.Damage...)
-	return explain.NewPreflightWithEvidence(seen, gathered.Evidence, gathered.Unread)
+	return explain.Inspect(gathered).Preflight(), nil
 }
 
 // printVerdict prints the lines, and returns the verdict as an error if it is no.

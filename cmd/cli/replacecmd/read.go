@@ -12,7 +12,6 @@ import (
 
 	machinev1 "github.com/openshift/api/machine/v1"
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -22,13 +21,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/replacement"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
-)
-
-const (
-	leasePath = "/apis/coordination.k8s.io/v1/namespaces/openshift-etcd-operator/leases/openshift-cluster-etcd-operator-lock"
-	// leaseTimeout is how long ago an operator that runs may have renewed its Lease: clocks differ.
-	leaseTimeout = 5 * time.Minute
 )
 
 // reading is the cluster at one moment, and the step that follows from it.
@@ -45,15 +39,11 @@ type reading struct {
 
 // read reads the cluster as `explain` does. The first reading also finds out which Machine the argument means.
 func (r *run) read(ctx context.Context, first bool) (*reading, error) {
-	gathered, err := r.cluster.Gather(ctx)
+	gathered, err := r.cluster.GatherFacts(ctx)
 	if err != nil {
 		return nil, err
 	}
-	seen := observe.Observation{Objects: gathered.Objects, Etcd: gathered.Etcd}
-	seen.Snapshot, _ = observe.Snapshot(observe.Pass{
-		At: gathered.At, Objects: gathered.Objects, Etcd: gathered.Etcd, OperatorVersion: gathered.OperatorVersion,
-	}, observe.ElapsedMemory())
-	explain.Diagnose(gathered.Evidence, &seen)
+	seen := explain.Inspect(gathered)
 	now := &reading{Gathered: gathered, view: facts.NewView(&seen.Snapshot)}
 	if why := r.operatorIsAway(ctx, &gathered.Objects); why != "" {
 		now.Action, now.Why = replacement.Blocked, why
@@ -80,7 +70,6 @@ func (r *run) read(ctx context.Context, first bool) (*reading, error) {
 
 // operatorIsAway says why nobody would carry out the decisions that the check rests on.
 func (r *run) operatorIsAway(ctx context.Context, o *observe.Objects) string {
-	var lease coordinationv1.Lease
 	switch {
 	case !o.Etcd.Exists.Holds():
 		return "the etcd resource could not be read; this command needs the cluster-admin role"
@@ -90,10 +79,11 @@ func (r *run) operatorIsAway(ctx context.Context, o *observe.Objects) string {
 		return "the operator is " + string(o.Etcd.Value.Spec.ManagementState) + "; run " +
 			"`oc patch etcd cluster --type merge -p '{\"spec\":{\"managementState\":\"Managed\"}}'`"
 	}
-	if err := r.cluster.Get(ctx, leasePath, &lease); err != nil {
+	away, err := livegather.OperatorAway(ctx, r.cluster.Get, time.Now())
+	if err != nil {
 		return "it is not known whether the operator runs; see `oc get pods -n openshift-etcd-operator`: " + err.Error()
 	}
-	if lease.Spec.RenewTime == nil || time.Since(lease.Spec.RenewTime.Time) > leaseTimeout {
+	if away != "" {
 		return "the operator does not run, or its new pod is still waiting for the lease, which takes about five minutes " +
 			"after its node is lost; see `oc get pods -n openshift-etcd-operator`"
 	}

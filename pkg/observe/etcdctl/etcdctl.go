@@ -11,8 +11,6 @@ import (
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-
-	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 // ErrEmpty is what a command leaves behind that failed with its standard error elsewhere.
@@ -25,7 +23,7 @@ type header struct {
 }
 
 // MemberList parses `member list`.
-func MemberList(output []byte) (clusterID uint64, members []diagnosis.Member, err error) {
+func MemberList(output []byte) (clusterID uint64, members []Member, err error) {
 	var list struct {
 		Header  header
 		Members []struct {
@@ -42,7 +40,7 @@ func MemberList(output []byte) (clusterID uint64, members []diagnosis.Member, er
 		return 0, nil, errors.New("it is not a member list of etcdctl")
 	}
 	for _, m := range list.Members {
-		members = append(members, diagnosis.Member{
+		members = append(members, Member{
 			ID: m.ID, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.IsLearner,
 		})
 	}
@@ -52,23 +50,23 @@ func MemberList(output []byte) (clusterID uint64, members []diagnosis.Member, er
 var plainHealth = regexp.MustCompile(`(?m)^(\S+) is (healthy|unhealthy): (?:[a-z ]+ proposal: )?(?:took = )?(.*?)\s*$`)
 
 // Health parses `endpoint health`, also without -w json. With an error, it returns the rows before the damage.
-func Health(output []byte) ([]diagnosis.Health, error) {
+func Health(output []byte) ([]HealthRow, error) {
 	all, err := rows[struct {
 		Endpoint, Took, Error string
 		Health                *bool
 	}](output)
-	var health []diagnosis.Health
+	var health []HealthRow
 	for _, row := range all {
 		if row.Health != nil {
 			took, _ := time.ParseDuration(row.Took) // It is empty if etcdctl could not connect.
-			health = append(health, diagnosis.Health{Endpoint: row.Endpoint, Healthy: *row.Health, Took: took, Error: row.Error})
+			health = append(health, HealthRow{Endpoint: row.Endpoint, Healthy: *row.Health, Took: took, Error: row.Error})
 		}
 	}
 	if err == nil || len(all) > 0 {
 		return health, err
 	}
 	for _, match := range plainHealth.FindAllStringSubmatch(string(output), -1) {
-		row := diagnosis.Health{Endpoint: match[1], Healthy: match[2] == "healthy"}
+		row := HealthRow{Endpoint: match[1], Healthy: match[2] == "healthy"}
 		if row.Healthy {
 			row.Took, _ = time.ParseDuration(match[3])
 		} else {
@@ -81,7 +79,7 @@ func Health(output []byte) ([]diagnosis.Health, error) {
 
 // Status parses `endpoint status`, which has no row for an endpoint that did not answer. With an error, it returns the
 // rows before the damage.
-func Status(output []byte) ([]diagnosis.Status, error) {
+func Status(output []byte) ([]StatusRow, error) {
 	all, err := rows[struct {
 		Endpoint string
 		Status   *struct {
@@ -93,13 +91,13 @@ func Status(output []byte) ([]diagnosis.Status, error) {
 			Errors                                        []string
 		}
 	}](output)
-	var statuses []diagnosis.Status
+	var statuses []StatusRow
 	for _, row := range all {
 		s := row.Status
 		if s == nil {
 			return statuses, errors.New("it is not an endpoint status of etcdctl")
 		}
-		statuses = append(statuses, diagnosis.Status{
+		statuses = append(statuses, StatusRow{
 			Endpoint: row.Endpoint, ClusterID: s.Header.ClusterID, MemberID: s.Header.MemberID, Leader: s.Leader,
 			Learner: s.IsLearner, Version: s.Version, Revision: s.Header.Revision,
 			Term: s.RaftTerm, Index: s.RaftIndex, AppliedIndex: s.RaftAppliedIndex,
@@ -112,7 +110,7 @@ func Status(output []byte) ([]diagnosis.Status, error) {
 var plainAlarm = regexp.MustCompile(`memberID:(\d+) +alarm:([A-Z]+)`)
 
 // Alarms parses `alarm list`. With an error, it returns the alarms that the text names, as it does without -w json.
-func Alarms(output []byte) (clusterID uint64, alarms []diagnosis.Alarm, err error) {
+func Alarms(output []byte) (clusterID uint64, alarms []Alarm, err error) {
 	var list struct {
 		Header header
 		Alarms []struct {
@@ -124,7 +122,7 @@ func Alarms(output []byte) (clusterID uint64, alarms []diagnosis.Alarm, err erro
 	if err := object(output, &list); err != nil {
 		for _, match := range plainAlarm.FindAllSubmatch(output, -1) {
 			id, _ := strconv.ParseUint(string(match[1]), 10, 64)
-			alarms = append(alarms, diagnosis.Alarm{MemberID: id, Kind: string(match[2])})
+			alarms = append(alarms, Alarm{MemberID: id, Kind: string(match[2])})
 		}
 		return 0, alarms, err
 	}
@@ -134,7 +132,7 @@ func Alarms(output []byte) (clusterID uint64, alarms []diagnosis.Alarm, err erro
 			kind = pb.AlarmType(number).String()
 		}
 		if kind != "" && kind != pb.AlarmType_NONE.String() {
-			alarms = append(alarms, diagnosis.Alarm{MemberID: a.MemberID, Kind: kind})
+			alarms = append(alarms, Alarm{MemberID: a.MemberID, Kind: kind})
 		}
 	}
 	if list.Header.ClusterID == 0 {

@@ -7,8 +7,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-
-	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 const (
@@ -22,7 +20,7 @@ const (
 	status = "[" + row35 + "," + row36 + "]\n"
 )
 
-var statuses = []diagnosis.Status{
+var statuses = []StatusRow{
 	{Endpoint: "https://a:2379", ClusterID: 1<<64 - 1, MemberID: 10, Leader: 11, Version: "3.5.21", Revision: 7, Term: 3, Index: 9, AppliedIndex: 8, Size: 200, InUse: 100},
 	{Endpoint: "https://b:2379", ClusterID: 1, MemberID: 11, Version: "3.6.16", Learner: true, Quota: 400, Errors: []string{"etcdserver: no leader"}},
 }
@@ -77,7 +75,7 @@ func TestNoEndpointAnswered(t *testing.T) {
 
 func TestHealth(t *testing.T) {
 	got, err := Health([]byte(`[{"endpoint":"a","health":true,"took":"2.9s"},{"endpoint":"b","health":false,"took":"","error":"no"},{"endpoint":"c"}]`))
-	want := []diagnosis.Health{{Endpoint: "a", Healthy: true, Took: 2900 * time.Millisecond}, {Endpoint: "b", Error: "no"}}
+	want := []HealthRow{{Endpoint: "a", Healthy: true, Took: 2900 * time.Millisecond}, {Endpoint: "b", Error: "no"}}
 	if diff := cmp.Diff(want, got); diff != "" || err != nil {
 		t.Errorf("%v\n%s", err, diff)
 	}
@@ -89,7 +87,7 @@ func TestAlarmsAreKeptEvenIfTheListIsNoJSON(t *testing.T) {
 		"memberID:10 alarm:NOSPACE \nmemberID:11 alarm:CORRUPT \n":                                   false,
 	} {
 		_, got, err := Alarms([]byte(output))
-		if diff := cmp.Diff([]diagnosis.Alarm{{MemberID: 10, Kind: "NOSPACE"}, {MemberID: 11, Kind: "CORRUPT"}}, got); diff != "" || whole != (err == nil) {
+		if diff := cmp.Diff([]Alarm{{MemberID: 10, Kind: "NOSPACE"}, {MemberID: 11, Kind: "CORRUPT"}}, got); diff != "" || whole != (err == nil) {
 			t.Errorf("%s: %v\n%s", output, err, diff)
 		}
 	}
@@ -98,7 +96,7 @@ func TestAlarmsAreKeptEvenIfTheListIsNoJSON(t *testing.T) {
 func TestHealthWithoutJSON(t *testing.T) {
 	got, err := Health([]byte(retrying + "https://a:2379 is healthy: successfully committed proposal: took = 2.9s\n" +
 		"https://b:2379 is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE \nError: unhealthy cluster\n"))
-	want := []diagnosis.Health{
+	want := []HealthRow{
 		{Endpoint: "https://a:2379", Healthy: true, Took: 2900 * time.Millisecond},
 		{Endpoint: "https://b:2379", Error: "Active Alarm(s): NOSPACE"},
 	}
@@ -109,7 +107,7 @@ func TestHealthWithoutJSON(t *testing.T) {
 
 func TestAnAlarmMayHaveANameAndNoneIsNoAlarm(t *testing.T) {
 	_, got, err := Alarms([]byte(`{"header":{"cluster_id":1},"alarms":[{"memberID":9},{"alarm":0},{"memberID":10,"alarm":"NOSPACE"}]}`))
-	if diff := cmp.Diff([]diagnosis.Alarm{{MemberID: 10, Kind: "NOSPACE"}}, got); diff != "" || err != nil {
+	if diff := cmp.Diff([]Alarm{{MemberID: 10, Kind: "NOSPACE"}}, got); diff != "" || err != nil {
 		t.Errorf("%v\n%s", err, diff)
 	}
 }

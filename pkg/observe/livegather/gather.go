@@ -28,12 +28,13 @@ const (
 )
 
 const (
-	etcds      = "/apis/operator.openshift.io/v1/etcds"
-	config     = "/apis/config.openshift.io/v1/"
-	etcdCore   = "/api/v1/namespaces/openshift-etcd/"
-	machineAPI = "/namespaces/openshift-machine-api/"
-	master     = "node-role.kubernetes.io/master"
-	podsFile   = "namespaces/openshift-etcd/core/pods.json"
+	etcds       = "/apis/operator.openshift.io/v1/etcds"
+	config      = "/apis/config.openshift.io/v1/"
+	etcdCore    = "/api/v1/namespaces/openshift-etcd/"
+	machineAPI  = "/namespaces/openshift-machine-api/"
+	master      = "node-role.kubernetes.io/master"
+	podsFile    = "namespaces/openshift-etcd/core/pods.json"
+	secretsFile = "namespaces/openshift-etcd/core/secrets.json"
 )
 
 // use says how repeated gathers treat a resource.
@@ -66,7 +67,7 @@ var resources = []struct {
 		"/apis/machine.openshift.io/v1" + machineAPI + "controlplanemachinesets", polled},
 	{podsFile, etcdCore + "pods", watched},
 	{"namespaces/openshift-etcd/core/configmaps.json", etcdCore + "configmaps", watched},
-	{"namespaces/openshift-etcd/core/secrets.json", etcdCore + "secrets?fieldSelector=type=kubernetes.io/tls", cached},
+	{secretsFile, etcdCore + "secrets?fieldSelector=type=kubernetes.io/tls", cached},
 	{"namespaces/openshift-etcd/policy/poddisruptionbudgets.json",
 		"/apis/policy/v1/namespaces/openshift-etcd/poddisruptionbudgets", watched},
 	{"namespaces/openshift-etcd-operator/core/pods.json", "/api/v1/namespaces/openshift-etcd-operator/pods", polled},
@@ -81,7 +82,7 @@ var origins = map[diagnosis.Source]struct{ command, prefix string }{
 	diagnosis.SourceHealth:          {"etcdctl endpoint health", "etcd_info/endpoint_health"},
 	diagnosis.SourceStatus:          {"etcdctl endpoint status", "etcd_info/endpoint_status"},
 	diagnosis.SourceAlarms:          {"etcdctl alarm list", "etcd_info/alarm_list"},
-	diagnosis.SourceCertificates:    {"oc get secrets -n openshift-etcd", "namespaces/openshift-etcd/core/secrets"},
+	diagnosis.SourceCertificates:    {"oc get secrets -n openshift-etcd", secretsFile},
 	diagnosis.SourceLogs:            {"oc logs -n openshift-etcd -c etcd", "namespaces/openshift-etcd/pods/"},
 	diagnosis.SourcePods:            {"oc get pods -n openshift-etcd", podsFile},
 	diagnosis.SourceNodes:           {"oc get nodes", "cluster-scoped-resources/core/nodes"},
@@ -91,6 +92,15 @@ var origins = map[diagnosis.Source]struct{ command, prefix string }{
 
 // Gather reads the cluster once. What is forbidden or fails is unknown in the result; the error is about the API server.
 func (c *Cluster) Gather(ctx context.Context) (*mustgather.Gathered, error) {
+	return c.gather(ctx, true)
+}
+
+// GatherFacts is Gather without the logs and Secrets, on which no decision rests.
+func (c *Cluster) GatherFacts(ctx context.Context) (*mustgather.Gathered, error) {
+	return c.gather(ctx, false)
+}
+
+func (c *Cluster) gather(ctx context.Context, everything bool) (*mustgather.Gathered, error) {
 	if err := c.reachable(ctx); err != nil {
 		return nil, err
 	}
@@ -99,6 +109,9 @@ func (c *Cluster) Gather(ctx context.Context) (*mustgather.Gathered, error) {
 		all   sync.WaitGroup
 	)
 	for _, r := range resources {
+		if r.file == secretsFile && !everything {
+			continue
+		}
 		all.Go(func() {
 			body, err := c.fetch(ctx, r.uri, r.use)
 			// Without the Machine API its resources do not exist, and a must-gather has no file either.
@@ -106,7 +119,7 @@ func (c *Cluster) Gather(ctx context.Context) (*mustgather.Gathered, error) {
 				found.add(r.file, body, err)
 			}
 			if r.file == podsFile {
-				c.fromPods(ctx, &found, body, err)
+				c.fromPods(ctx, &found, everything, body, err)
 			}
 		})
 	}
@@ -137,8 +150,8 @@ func (c *Cluster) clusterAPIMachines(ctx context.Context, found *files) {
 	}
 }
 
-// fromPods adds the logs of the etcd pods, and what etcdctl prints in them.
-func (c *Cluster) fromPods(ctx context.Context, found *files, list []byte, err error) {
+// fromPods adds what etcdctl prints in the etcd pods, and their logs if those are wanted.
+func (c *Cluster) fromPods(ctx context.Context, found *files, logs bool, list []byte, err error) {
 	var pods corev1.PodList
 	if err == nil {
 		err = json.Unmarshal(list, &pods)
@@ -152,6 +165,9 @@ func (c *Cluster) fromPods(ctx context.Context, found *files, list []byte, err e
 	pods.Items = slices.DeleteFunc(pods.Items, func(p corev1.Pod) bool { return p.Labels["app"] != "etcd" })
 	var all sync.WaitGroup
 	for _, pod := range pods.Items {
+		if !logs {
+			break
+		}
 		all.Go(func() { c.log(ctx, found, pod.Name, false) })
 		if slices.ContainsFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool {
 			return s.Name == "etcd" && s.RestartCount > 0

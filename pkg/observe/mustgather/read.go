@@ -134,7 +134,7 @@ func (c *collector) result(name string, walked error) (*Gathered, error) {
 	result := &Gathered{Evidence: diagnosis.Evidence{Notes: notes}}
 	result.At, result.Evidence.Took = lastRun(times)
 	result.Objects = g.objects()
-	result.Etcd = g.etcd(&result.Evidence)
+	result.Etcd = g.etcd(&result.Evidence.Output)
 	result.ConfigMaps = decode[corev1.ConfigMap](g, "ConfigMap etcd-endpoints")
 	for i := range result.ConfigMaps {
 		configMap := &result.ConfigMaps[i]

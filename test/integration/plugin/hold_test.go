@@ -67,7 +67,7 @@ func TestHoldAndResume(t *testing.T) {
 	apply(etcd, `{`+kind+`, metadata: {name: cluster, annotations: {other: kept}}, spec: {managementState: Managed}}`)
 	apply(node, `{apiVersion: v1, kind: Node, metadata: {name: a, labels: {node-role.kubernetes.io/master: ""},
   annotations: {other: kept, etcd.openshift.io/hold: "true"}}}`)
-	apply("/api/v1/nodes/worker", `{apiVersion: v1, kind: Node, metadata: {name: worker}}`)
+	apply("/api/v1/nodes/worker", `{apiVersion: v1, kind: Node, metadata: {name: worker, annotations: {etcd.openshift.io/hold: "true"}}}`)
 
 	for line, phrase := range map[string]string{
 		"hold":                           "at least one of the flags",
@@ -108,7 +108,10 @@ func TestHoldAndResume(t *testing.T) {
 
 	run("hold,node/a,--until,2100-01-01T00:00Z", 0, `Removed the hold "true" from node a`)
 	has(node, "until 2100-01-01T00:00:00Z")
-	run("resume", 0, "Still in force: the hold on node a, which ends at 2100-01-01T00:00:00Z")
+	// The operator ignores the hold on a worker.
+	if out := run("resume", 0, "Still in force: the hold on node a, which ends at 2100-01-01T00:00:00Z"); strings.Contains(out, "worker") {
+		t.Error(out)
+	}
 	has(etcd, "")
 	run("resume,a", 0, "Removed the hold")
 	has(node, "")

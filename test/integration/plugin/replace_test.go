@@ -338,6 +338,14 @@ func TestAMachineIsReplaced(t *testing.T) {
 	run.exits(0, "Done")
 
 	s.inClusterAPI(admin)
+
+	admin.mutex.Lock()
+	defer admin.mutex.Unlock()
+	for _, r := range admin.requests {
+		if kind := path.Base(r.URL.Path); kind == "secrets" || kind == "log" {
+			t.Fatalf("replace has read %s", r.URL)
+		}
+	}
 }
 
 // inClusterAPI replaces machine-c once it exists only in Cluster API.

@@ -653,17 +653,17 @@
   rule: R9.1
   about: the diagnosis ignores etcd's logs
   changes:
-  - function: pkg/explain.withObjects
+  - function: pkg/explain.diagnose
     begin: e.Logs = nil
   breaks: want "AtRisk FrequentElections"
 - scenario: gathers-of-normal-work
   rule: R9.1
   about: the diagnosis takes a healthy member to be down
   changes:
-  - function: pkg/explain.withObjects
+  - function: pkg/explain.diagnose
     begin: |
-      if len(e.Health) > 0 {
-        e.Health[0].Healthy, e.Health[0].Error = false, "context deadline exceeded"
+      if len(seen.Etcd.Probes) > 0 {
+        seen.Etcd.Probes[0].Served, seen.Etcd.Probes[0].Error = facts.False, "context deadline exceeded"
       }
   breaks: want "Healthy"
 - scenario: restore-from-the-bucket
