@@ -127,7 +127,7 @@ var earlierFaults = []earlierFault{
 		name: "a guard is made anew on a cordoned node", granted: faults{upkeep: 2}, found: "I10",
 		putBack: func(c *cores) {
 			c.guard = func(s facts.Snapshot) guard.Decision {
-				d := guard.Decide(s)
+				d := guard.DecideView(facts.NewView(&s))
 				for i := range d.Pods {
 					if p := &d.Pods[i]; p.Refused == guard.PodCreate && p.Reason == reason.GuardWaitsForUncordon {
 						p.Action = guard.PodCreate
@@ -269,7 +269,7 @@ var earlierFaults = []earlierFault{
 		name: "a broken revision can never be superseded", granted: faults{revisionWish: 1, badRevision: 1}, found: "L3",
 		putBack: func(c *cores) {
 			c.rollout = func(s facts.Snapshot) rollout.Decision {
-				d := rollout.Decide(s)
+				d := rollout.DecideView(facts.NewView(&s))
 				healthy, voters := 0, 0
 				for _, m := range s.Members {
 					if !m.Learner {
@@ -315,7 +315,7 @@ var earlierFaults = []earlierFault{
 		name: "a machine without addresses keeps its hook for ever", granted: faults{hostDeath: 1, lostNode: 1, lostAddresses: 1}, found: "L3",
 		putBack: func(c *cores) {
 			c.hook = func(s facts.Snapshot) hook.Decision {
-				d := hook.Decide(s)
+				d := hook.DecideView(facts.NewView(&s))
 				for i := range d.Machines {
 					v := &d.Machines[i]
 					machine := s.Machines[slices.IndexFunc(s.Machines, func(m facts.Machine) bool { return m.Name == v.Machine })]
@@ -365,14 +365,14 @@ var earlierFaults = []earlierFault{
 			c.guard = func(s facts.Snapshot) guard.Decision {
 				before := s
 				s.Budget = facts.Budget{Present: facts.True, MinAvailable: len(s.Guards) + 1, Observed: true}
-				d := guard.Decide(s)
+				d := guard.DecideView(facts.NewView(&s))
 				without := before
 				without.Guards = slices.Clone(before.Guards)
 				for i := range without.Guards {
 					without.Guards[i].Outdated = false
 				}
 				pods := d.Pods
-				d = guard.Decide(without)
+				d = guard.DecideView(facts.NewView(&without))
 				d.Pods = pods
 				return d
 			}
@@ -383,7 +383,7 @@ var earlierFaults = []earlierFault{
 		putBack: func(c *cores) {
 			c.guard = func(s facts.Snapshot) guard.Decision {
 				s.UnsafeNonHA = true
-				return guard.Decide(s)
+				return guard.DecideView(facts.NewView(&s))
 			}
 		},
 	},
@@ -391,9 +391,9 @@ var earlierFaults = []earlierFault{
 		name: "a guard is made anew during an install", granted: faults{upkeep: 1, revisionWish: 1, guardChange: 1}, lags: true, found: "I10",
 		putBack: func(c *cores) {
 			c.guard = func(s facts.Snapshot) guard.Decision {
-				d := guard.Decide(s)
+				d := guard.DecideView(facts.NewView(&s))
 				s.PlannedInstall = ""
-				d.Pods = guard.Decide(s).Pods
+				d.Pods = guard.DecideView(facts.NewView(&s)).Pods
 				return d
 			}
 		},
@@ -404,7 +404,7 @@ var earlierFaults = []earlierFault{
 func budget(minAvailable func(*facts.Snapshot, *guard.Decision) int) func(*cores) {
 	return func(c *cores) {
 		c.guard = func(s facts.Snapshot) guard.Decision {
-			d := guard.Decide(s)
+			d := guard.DecideView(facts.NewView(&s))
 			if !s.MemberList.Holds() || s.PlannedInstall != "" {
 				return d
 			}
@@ -424,7 +424,7 @@ func budget(minAvailable func(*facts.Snapshot, *guard.Decision) int) func(*cores
 func pods(let func(*facts.Snapshot, *guard.Pod) bool) func(*cores) {
 	return func(c *cores) {
 		c.guard = func(s facts.Snapshot) guard.Decision {
-			d := guard.Decide(s)
+			d := guard.DecideView(facts.NewView(&s))
 			for i := range d.Pods {
 				if let(&s, &d.Pods[i]) {
 					d.Pods[i].Action = guard.PodDelete
@@ -442,7 +442,7 @@ func seeing(change func(*facts.Snapshot)) func(*cores) {
 			digest := s.MemberDigest()
 			s.Members = slices.Clone(s.Members)
 			change(&s)
-			d := membership.Decide(s)
+			d := membership.DecideView(facts.NewView(&s))
 			d.MemberDigest = digest
 			return d
 		}
@@ -453,7 +453,7 @@ func seeing(change func(*facts.Snapshot)) func(*cores) {
 func rolling(change func(*facts.Snapshot, *rollout.Decision)) func(*cores) {
 	return func(c *cores) {
 		c.rollout = func(s facts.Snapshot) rollout.Decision {
-			d := rollout.Decide(s)
+			d := rollout.DecideView(facts.NewView(&s))
 			change(&s, &d)
 			return d
 		}
@@ -464,7 +464,7 @@ func seeingRollout(change func(*facts.Snapshot)) func(*cores) {
 	return func(c *cores) {
 		c.rollout = func(s facts.Snapshot) rollout.Decision {
 			change(&s)
-			return rollout.Decide(s)
+			return rollout.DecideView(facts.NewView(&s))
 		}
 	}
 }
@@ -473,7 +473,7 @@ func seeingRollout(change func(*facts.Snapshot)) func(*cores) {
 func refusing(refuse func(*facts.Snapshot, *membership.Decision) bool) func(*cores) {
 	return func(c *cores) {
 		c.membership = func(s facts.Snapshot) membership.Decision {
-			d := membership.Decide(s)
+			d := membership.DecideView(facts.NewView(&s))
 			if d.Action == membership.RemoveMember && refuse(&s, &d) {
 				why := reason.Finding{Reason: reason.WaitingForInstall, Subject: d.Name, Other: string(d.Node)}
 				d.Action, d.Finding = membership.Wait, why
@@ -621,7 +621,7 @@ var brokenDecisions = []earlierFault{
 		putBack: func(c *cores) {
 			c.rollout = func(s facts.Snapshot) rollout.Decision {
 				s.Defragmenting = 0
-				return rollout.Decide(s)
+				return rollout.DecideView(facts.NewView(&s))
 			}
 		},
 	},
@@ -632,7 +632,7 @@ var brokenDecisions = []earlierFault{
 				if s.Defragmenting != 0 {
 					s.PlannedDefragmentation = ""
 				}
-				return guard.Decide(s)
+				return guard.DecideView(facts.NewView(&s))
 			}
 		},
 	},
@@ -664,7 +664,7 @@ var brokenDecisions = []earlierFault{
 		putBack: func(c *cores) {
 			c.guard = func(s facts.Snapshot) guard.Decision {
 				s.VersionCurrent = facts.True
-				return guard.Decide(s)
+				return guard.DecideView(facts.NewView(&s))
 			}
 		},
 	},
@@ -674,7 +674,7 @@ var brokenDecisions = []earlierFault{
 func deciding(change func(*facts.Snapshot, *membership.Decision)) func(*cores) {
 	return func(c *cores) {
 		c.membership = func(s facts.Snapshot) membership.Decision {
-			d := membership.Decide(s)
+			d := membership.DecideView(facts.NewView(&s))
 			change(&s, &d)
 			return d
 		}
@@ -685,7 +685,7 @@ func deciding(change func(*facts.Snapshot, *membership.Decision)) func(*cores) {
 func hooking(action func(*facts.Machine) hook.Action) func(*cores) {
 	return func(c *cores) {
 		c.hook = func(s facts.Snapshot) hook.Decision {
-			d := hook.Decide(s)
+			d := hook.DecideView(facts.NewView(&s))
 			for i := range d.Machines {
 				v := &d.Machines[i]
 				machine := slices.IndexFunc(s.Machines, func(m facts.Machine) bool { return m.Name == v.Machine })

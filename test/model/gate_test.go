@@ -105,9 +105,9 @@ var faultsBeforeTheGate = []earlierFault{
 		putBack: func(c *cores) {
 			c.removesAtOnce = true
 			c.membership = func(s facts.Snapshot) membership.Decision {
-				d := membership.Decide(s)
+				d := membership.DecideView(facts.NewView(&s))
 				withoutLinks(&s)
-				if old := membership.Decide(s); old.Action == membership.RemoveMember {
+				if old := membership.DecideView(facts.NewView(&s)); old.Action == membership.RemoveMember {
 					return old
 				}
 				return d
@@ -190,7 +190,7 @@ var brokenGates = []earlierFault{
 		putBack: func(c *cores) {
 			c.guard = func(s facts.Snapshot) guard.Decision {
 				s.Budget.Observed = false
-				return guard.Decide(s)
+				return guard.DecideView(facts.NewView(&s))
 			}
 		},
 	},

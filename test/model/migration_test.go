@@ -38,8 +38,8 @@ func TestAChangeDuringAMigrationIsFound(t *testing.T) {
 		return s
 	}
 	for name, faulty := range map[string]cores{
-		"hook":       {hook: func(s facts.Snapshot) hook.Decision { return hook.Decide(blind(s)) }},
-		"membership": {membership: func(s facts.Snapshot) membership.Decision { return membership.Decide(blind(s)) }},
+		"hook":       {hook: func(s facts.Snapshot) hook.Decision { return hook.DecideView(facts.NewView(new(blind(s)))) }},
+		"membership": {membership: func(s facts.Snapshot) membership.Decision { return membership.DecideView(facts.NewView(new(blind(s)))) }},
 	} {
 		x := explore(of(3, 3, name, 4, faults{deletion: 1, migration: 1}, prompt), faulty)
 		if x.violation == nil || !strings.HasPrefix(x.violation.what, "R4.10") {

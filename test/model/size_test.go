@@ -52,7 +52,7 @@ func TestFaultsOfSizeAreFound(t *testing.T) {
 	} {
 		x := explore(seeded.world, cores{membership: func(s facts.Snapshot) membership.Decision {
 			seeded.lie(&s)
-			return membership.Decide(s)
+			return membership.DecideView(facts.NewView(&s))
 		}})
 		if x.violation == nil || !strings.HasPrefix(x.violation.what, want) {
 			t.Errorf("%s: got %+v, want a violation of %s", seeded.world.name, x.violation, want)

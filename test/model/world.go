@@ -107,7 +107,7 @@ func (c *cores) decideGuard(snap *facts.Snapshot) guard.Decision {
 	if c.guard != nil {
 		return c.guard(*snap)
 	}
-	return guard.Decide(*snap)
+	return guard.DecideView(facts.NewView(snap))
 }
 
 func replace[D any](decision *D, faulty func(facts.Snapshot) D, snap *facts.Snapshot) {

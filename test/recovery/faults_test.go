@@ -147,7 +147,7 @@ func TestBrokenDecisionsAreFound(t *testing.T) {
 					for i := range s.Nodes {
 						s.Nodes[i].Etcd.LostData = 0
 					}
-					return membership.Decide(s)
+					return membership.DecideView(facts.NewView(&s))
 				}
 			},
 		},

@@ -5,16 +5,16 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// Decide returns the disruption budget and the guard pods that the cluster should have now (rule R7).
+// Deprecated: use decide.About, or DecideView for this core alone.
+func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
+
+// DecideView returns the disruption budget and the guard pods that the cluster should have now (rule R7).
 //
 //	R7.5  A single voter has neither. While topology, caches or versions are in doubt, nothing is deleted or lowered,
 //	      except a guard that blocks an upgrade.
 //	R7.2  The budget leaves at most one eviction, and none while a vote is missing, about to leave, or about to restart.
 //	R7.1  A guard runs on each node that hosts a voter, or a learner about to become one.
 //	R7.4  A guard without a voter is deleted, so that it cannot hold up a drain or be counted as a vote.
-func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
-
-// DecideView is Decide for a Snapshot whose View exists already. It keeps and changes nothing of v.
 func DecideView(v *facts.View) Decision {
 	p := draft{View: v}
 	if !p.GuardsWanted() {

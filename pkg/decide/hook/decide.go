@@ -7,7 +7,10 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// Decide returns, for every control-plane Machine, what happens to its hook (rule R4).
+// Deprecated: use decide.About, or DecideView for this core alone.
+func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
+
+// DecideView returns, for every control-plane Machine, what happens to its hook (rule R4).
 //
 //	R2.2, R2.3  While the Machine API is not known to be functional, hooks are left alone.
 //	R3          A nodeRef that the Machine contradicts is reported.
@@ -16,9 +19,6 @@ import (
 //	R4.4        A deleting Machine loses it when, and only when, no member is owned by it (invariant I8); nothing else
 //	            holds that back (L1).
 //	R4.10       A Machine that migrates between the Machine API and Cluster API is left alone.
-func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
-
-// DecideView is Decide for a Snapshot whose View exists already. It keeps and changes nothing of v.
 func DecideView(v *facts.View) Decision {
 	var d Decision
 	for _, doubted := range v.DoubtedNodeRefs {

@@ -9,7 +9,10 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// Decide returns the one membership change that s allows now, or a wait.
+// Deprecated: use decide.About, or DecideView for this core alone.
+func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
+
+// DecideView returns the one membership change that v allows now, or a wait.
 //
 // The rules, in the order in which they are asked:
 //
@@ -22,9 +25,6 @@ import (
 //
 // At most one change comes out, whatever its kind: removals before promotions before adds (R6, invariant I2). What was
 // allowed besides it is among the refused.
-func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
-
-// DecideView is Decide for a Snapshot whose View exists already. It keeps and changes nothing of v.
 func DecideView(v *facts.View) Decision {
 	p := draft{View: v}
 	decision := p.decide()

@@ -9,16 +9,16 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// Decide returns whether a revision may be created now, and what each node may do about the latest one (rules R8 and R13.4).
+// Deprecated: use decide.About, or DecideView for this core alone.
+func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
+
+// DecideView returns whether a revision may be created now, and what each node may do about the latest one (rules R8 and R13.4).
 //
 //	R8.1  Creating asks that the cluster could lose a voter, unless it repairs or supersedes.
 //	R8.2  A node without a voter installs at any time. Those with one go one after the other: the other voters keep quorum,
 //	      and drains are held back first. An install that has begun is judged like one that is to begin.
 //	R8.4  Stable is a report.
 //	R15.7 No voter's node gets another etcd before the voters were compared.
-func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
-
-// DecideView is Decide for a Snapshot whose View exists already. It keeps and changes nothing of v.
 func DecideView(v *facts.View) Decision {
 	p := draft{View: v}
 	p.readNodes()

@@ -61,6 +61,8 @@ type keeper struct {
 }
 
 // Keep is Run for a caller that knows that the member's disk has room for a copy of the database.
+//
+// Deprecated: use Run, which checks the disk.
 func Keep(ctx context.Context, files etcdclient.TLSFiles, endpoint string, log io.Writer) {
 	enough := func(context.Context) (int64, error) { return math.MaxInt64, nil }
 	Run(ctx, Config{Endpoint: endpoint, TLS: files, DiskFree: enough, Now: time.Now, Log: log})

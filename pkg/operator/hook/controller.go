@@ -43,12 +43,14 @@ type controller struct {
 	strips   *Strips
 }
 
-// New returns the controller for an observer that does not read Cluster API. The loop must call strips.AddFacts.
+// New returns the controller for an observer that does not read Cluster API.
+//
+// Deprecated: use NewWithClusterAPI.
 func New(o *pass.Operator, machines machineclient.MachinesGetter, strips *Strips) pass.Controller {
 	return NewWithClusterAPI(o, machines, nil, strips)
 }
 
-// NewWithClusterAPI is New with a client for the Machines of Cluster API.
+// NewWithClusterAPI returns the controller. The loop must call strips.AddFacts.
 func NewWithClusterAPI(o *pass.Operator, machines machineclient.MachinesGetter, clusterAPI dynamic.Interface,
 	strips *Strips) pass.Controller {
 	c := &controller{o, machines.Machines(machineNamespace), clusterAPI, strips}

@@ -19,7 +19,7 @@ func TestAManifestThatWasMovedComesBackOnlyAfterAWait(t *testing.T) {
 		s := world.New(world.Unhealthy(world.B, time.Hour), world.Node(world.B, func(n *facts.Node) { n.Etcd = facts.EtcdPod{Present: present} }))
 		s.ObservedAt = world.Epoch.Add(after)
 		missing.AddFacts(&s)
-		for _, permission := range rollout.Decide(s).Install {
+		for _, permission := range rollout.DecideView(facts.NewView(&s)).Install {
 			why = permission.Finding
 		}
 		return why

@@ -364,7 +364,7 @@ func (s *scene) shared() *pass.Operator {
 }
 
 func (s *scene) hookController() factory.Controller {
-	return pass.New(s.shared(), hook.New(s.shared(), s.machines.MachineV1beta1(), s.strips))
+	return pass.New(s.shared(), hook.NewWithClusterAPI(s.shared(), s.machines.MachineV1beta1(), nil, s.strips))
 }
 
 func (s *scene) guardController() factory.Controller {
