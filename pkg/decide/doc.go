@@ -7,7 +7,7 @@
 //	guard       How many guards must stay, so that a drain waits?
 //	rollout     May a revision of the etcd pods be created, and which node takes it next?
 //	defrag      Which member may be defragmented now?
-//	leader      Does leadership move away from a slow disk or a broken link? (in internal/leader)
+//	leader      Does leadership move away from a slow disk or a broken link?
 //
 // They share package facts (what was seen), package reason (what is said) and package gate (whether etcd can spare a voter).
 // The guard is asked last, since it closes its budget for the node whose voter is about to be away.

@@ -5,6 +5,7 @@ import (
 	"go/token"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -24,11 +25,20 @@ func TestOurPackagesKeepTheRules(t *testing.T) {
 	for _, violation := range Violations(rules, packages) {
 		t.Error(violation)
 	}
+	var internal []string
+	for _, p := range packages {
+		if under(p.Path, "internal") {
+			internal = append(internal, p.Path)
+		}
+	}
+	if len(internal) == 0 || len(internal) > 8 {
+		t.Errorf("internal has %d directories, and may have eight; extend the one of that subject: %v", len(internal), internal)
+	}
 }
 
 // TestEachPackageThatARuleNamesExists keeps a renamed package from leaving its rules behind.
 func TestEachPackageThatARuleNamesExists(t *testing.T) {
-	for _, p := range pure {
+	for _, p := range slices.Concat(pure, observers, deciders, []string{replacement}) {
 		if _, err := os.Stat(filepath.Join("..", "..", filepath.FromSlash(p), "doc.go")); err != nil {
 			t.Errorf("a rule names %s: %v", p, err)
 		}
@@ -44,6 +54,66 @@ func TestViolations(t *testing.T) {
 		// want is the start of each sentence; none means that all is well.
 		want []string
 	}{
+		"imports may go down": {
+			p: Package{Path: "cmd/oc-etcd", Imports: []string{ourPath("cmd/oc-etcd/sub"), ourPath("cmd/cli/explain"), ourPath("pkg/explain"), ourPath("internal/unpack")}},
+		},
+		"internal may not import pkg or cmd": {
+			p: Package{Path: "internal/unpack", Imports: []string{ourPath("cmd/cli/command"), ourPath("internal/ports"), ourPath("pkg/observe")}},
+			want: []string{
+				"internal/unpack imports " + ourPath("cmd/cli/command") + ": imports go from",
+				"internal/unpack imports " + ourPath("pkg/observe") + ": imports go from",
+			},
+		},
+		"pkg may not import cmd, not even in a test": {
+			p:    Package{Path: "pkg/host/start", TestImports: []string{ourPath("cmd/cli/version")}},
+			want: []string{"pkg/host/start imports " + ourPath("cmd/cli/version") + ": imports go from"},
+		},
+		"a binary may not import one whose name starts like its own": {
+			p:    Package{Path: "cmd/cluster-etcd-operator-tests-ext", Imports: []string{ourPath("cmd/cluster-etcd-operator/render")}},
+			want: []string{"cmd/cluster-etcd-operator-tests-ext imports " + ourPath("cmd/cluster-etcd-operator/render") + ": nothing imports another binary"},
+		},
+		"a shared command may not import a binary": {
+			p:    Package{Path: "cmd/cli/holdcmd", Imports: []string{ourPath("cmd/oc-etcd/sub")}},
+			want: []string{"cmd/cli/holdcmd imports " + ourPath("cmd/oc-etcd/sub") + ": nothing imports another binary"},
+		},
+		"a command may not load a kubeconfig itself": {
+			p:    Package{Path: "cmd/cli/holdcmd", Imports: []string{"k8s.io/client-go/tools/clientcmd"}},
+			want: []string{"cmd/cli/holdcmd imports k8s.io/client-go/tools/clientcmd: only cmd/cli/command"},
+		},
+		"what hosts take from internal knows no Kubernetes either": {
+			p: Package{Path: "internal/backupfile", Imports: []string{"k8s.io/api/core/v1", ourPath("internal/objects")}},
+			want: []string{
+				"internal/backupfile imports " + ourPath("internal/objects") + ": what runs on hosts",
+				"internal/backupfile imports k8s.io/api/core/v1: what runs on hosts",
+			},
+		},
+		"internal may not be nested": {
+			p:    Package{Path: "pkg/operator/internal/size"},
+			want: []string{"pkg/operator/internal/size is in a nested internal directory"},
+		},
+		"a new core must be listed": {
+			p:    Package{Path: "pkg/decide/other"},
+			want: []string{"pkg/decide/other is not listed"},
+		},
+		"replacement is pure, and asks the cores together": {
+			p: Package{Path: replacement, Imports: []string{"os", ourPath("pkg/decide/membership"), ourPath("pkg/observe")}},
+			want: []string{
+				replacement + " does not import " + ourPath("pkg/decide") + ": cores are asked together",
+				replacement + " imports " + ourPath("pkg/observe") + ": what asks the cores",
+				replacement + " imports os: decisions and the diagnosis",
+			},
+		},
+		"the diagnosis reads no clock and asks no core": {
+			p: Package{Path: "pkg/diagnosis", Imports: []string{ourPath("pkg/decide"), ourPath(gate)}, ClockUses: []string{"log.go:7: time.Now"}},
+			want: []string{
+				"pkg/diagnosis imports " + ourPath("pkg/decide") + ": whoever observes",
+				"pkg/diagnosis uses log.go:7: time.Now",
+			},
+		},
+		"the small controllers are judged one by one too": {
+			p:    Package{Path: "pkg/operator/holds", Imports: []string{ourPath("pkg/operator/size")}},
+			want: []string{"pkg/operator/holds imports " + ourPath("pkg/operator/size") + ": controllers are known only"},
+		},
 		"a core may import the standard library and the vocabulary": {
 			p: Package{Path: "pkg/decide/membership", Imports: []string{"slices", "time", "net/netip", ourPath("pkg/decide/facts"), ourPath("pkg/decide/reason")}},
 		},
@@ -80,28 +150,28 @@ func TestViolations(t *testing.T) {
 		"a core may not see contexts, logs, chance, the system or locks": {
 			p: Package{Path: "pkg/decide/membership", Imports: []string{"context", "log", "log/slog", "math/rand", "math/rand/v2", "net/http", "os", "os/exec", "sync", "sync/atomic"}},
 			want: []string{
-				"pkg/decide/membership imports context: cores and vocabulary do not touch",
-				"pkg/decide/membership imports log/slog: cores and vocabulary do not touch",
-				"pkg/decide/membership imports log: cores and vocabulary do not touch",
-				"pkg/decide/membership imports math/rand/v2: cores and vocabulary do not touch",
-				"pkg/decide/membership imports math/rand: cores and vocabulary do not touch",
-				"pkg/decide/membership imports net/http: cores and vocabulary do not touch",
-				"pkg/decide/membership imports os/exec: cores and vocabulary do not touch",
-				"pkg/decide/membership imports os: cores and vocabulary do not touch",
-				"pkg/decide/membership imports sync/atomic: cores and vocabulary do not touch",
-				"pkg/decide/membership imports sync: cores and vocabulary do not touch",
+				"pkg/decide/membership imports context: decisions and the diagnosis do not touch",
+				"pkg/decide/membership imports log/slog: decisions and the diagnosis do not touch",
+				"pkg/decide/membership imports log: decisions and the diagnosis do not touch",
+				"pkg/decide/membership imports math/rand/v2: decisions and the diagnosis do not touch",
+				"pkg/decide/membership imports math/rand: decisions and the diagnosis do not touch",
+				"pkg/decide/membership imports net/http: decisions and the diagnosis do not touch",
+				"pkg/decide/membership imports os/exec: decisions and the diagnosis do not touch",
+				"pkg/decide/membership imports os: decisions and the diagnosis do not touch",
+				"pkg/decide/membership imports sync/atomic: decisions and the diagnosis do not touch",
+				"pkg/decide/membership imports sync: decisions and the diagnosis do not touch",
 			},
 		},
 		"a core may not read the clock": {
 			p:    Package{Path: "pkg/decide/rollout", ClockUses: []string{"gate.go:7: time.Now"}},
-			want: []string{"pkg/decide/rollout uses gate.go:7: time.Now: cores and vocabulary do not read"},
+			want: []string{"pkg/decide/rollout uses gate.go:7: time.Now: decisions and the diagnosis do not read"},
 		},
 		"a controller may read the clock": {
 			p: Package{Path: "pkg/operator/membership", HasDoc: true, ClockUses: []string{"sync.go:7: time.Now"}},
 		},
 		"a core may not hide files from the platform that checks it": {
 			p:    Package{Path: "pkg/decide/rollout", Hidden: []string{"gate_windows.go"}},
-			want: []string{"pkg/decide/rollout hides gate_windows.go: cores and vocabulary hide"},
+			want: []string{"pkg/decide/rollout hides gate_windows.go: decisions and the diagnosis hide"},
 		},
 		"etcd's client may be imported by the package that wraps it and below": {
 			p: Package{Path: "pkg/etcdclient/etcdclienttest", Imports: []string{"go.etcd.io/etcd/client/v3", "testing"}},
@@ -209,7 +279,7 @@ func TestViolations(t *testing.T) {
 }
 
 func TestAPackageWithoutACommentIsReported(t *testing.T) {
-	for _, p := range []string{"pkg/observe", "cmd/cluster-etcd-operator", "hack/gendocs", "test/exhaustive", "bindata"} {
+	for _, p := range []string{"pkg/observe", "cmd/cluster-etcd-operator", "internal/ports", "hack/gendocs", "test/exhaustive", "bindata"} {
 		got := Violations(rules, []Package{{Path: p}})
 		if len(got) != 1 || !strings.HasPrefix(got[0], p+" has no package comment in doc.go") {
 			t.Errorf("%s: got %q", p, got)

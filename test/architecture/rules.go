@@ -19,8 +19,12 @@ type Rule struct {
 	Faults func(p Package) []string
 }
 
-// gate says whether etcd can spare a voter. Every core may ask it.
-const gate = "pkg/decide/gate"
+const (
+	// gate says whether etcd can spare a voter. Every core may ask it.
+	gate = "pkg/decide/gate"
+	// replacement is no core: it asks the cores what they would do if a Machine were deleted.
+	replacement = "pkg/decide/replacement"
+)
 
 var (
 	// cores decide; vocabulary is what they decide about and in which words.
@@ -28,9 +32,12 @@ var (
 	vocabulary = []string{"pkg/decide/facts", "pkg/decide/reason"}
 	pure       = slices.Concat(cores, vocabulary, []string{gate})
 
-	// observers turn what is outside into a Snapshot. deciders ask the cores: those that act on a decision, and those that
+	// product is the code that ships.
+	product = []string{"cmd", "pkg", "internal"}
+
+	// observers turn what is outside into facts and findings. deciders ask the cores: those that act on a decision, and those that
 	// put it into words. Those about backups, restores, full databases and versions are asked on hosts, where there is no Snapshot.
-	observers = []string{"pkg/observe", "pkg/observe/mustgather", "pkg/observe/replicas"}
+	observers = []string{"pkg/observe", "pkg/diagnosis"}
 	deciders  = []string{"pkg/decide", "pkg/operator/pass", "pkg/operator", "pkg/explain", "pkg/host/backup", "pkg/host/restore", "pkg/host/space", "pkg/host/try"}
 
 	// shared are the folders of pkg/operator that all controllers may use.
@@ -46,6 +53,50 @@ var (
 
 var rules = []Rule{
 	{
+		Name:    "imports go from cmd to pkg to internal",
+		Why:     "a package's place says what it may know; with imports both ways it only says how old the package is",
+		Applies: within("pkg", "internal"),
+		Faults: allImports(func(from, to string) bool {
+			return under(ours(to), "cmd") || under(from, "internal") && under(ours(to), "pkg")
+		}),
+	},
+	{
+		Name:    "nothing imports another binary's directory",
+		Why:     "commands that binaries share are in cmd/cli, where a reader looks for them",
+		Applies: within("cmd"),
+		Faults: allImports(func(from, to string) bool {
+			return under(ours(to), "cmd") && !under(ours(to), "cmd/cli", firstTwo(from))
+		}),
+	},
+	{
+		Name: "there is one internal directory",
+		Why:  "a decision or a controller is found beside its siblings, and the rules see it there",
+		Applies: func(p string) bool {
+			return under(p, product...) && slices.Contains(strings.Split(p, "/")[1:], "internal")
+		},
+		Faults: func(Package) []string { return []string{"is in a nested internal directory"} },
+	},
+	{
+		Name:    "only cmd/cli/command loads a kubeconfig",
+		Why:     "a command with connection flags of its own lacks --context, and takes an empty value for the default cluster",
+		Applies: func(p string) bool { return under(p, product...) && p != "cmd/cli/command" },
+		Faults:  imports(func(_, to string) bool { return to == "k8s.io/client-go/tools/clientcmd" }),
+	},
+	{
+		Name: "each package in pkg/decide has a known role",
+		Why:  "a new core must be added to the list of cores in this file, or the rules for cores miss it",
+		Applies: production(func(p string) bool {
+			return strings.HasPrefix(p, "pkg/decide/") && !under(p, pure...) && p != replacement
+		}),
+		Faults: func(Package) []string { return []string{"is not listed"} },
+	},
+	{
+		Name:    "what asks the cores imports only the standard library and pkg/decide",
+		Why:     "it is a function of the snapshot, as they are",
+		Applies: func(p string) bool { return p == "pkg/decide" || p == replacement },
+		Faults:  imports(func(_, to string) bool { return !isStandard(to) && !under(ours(to), "pkg/decide") }),
+	},
+	{
 		Name:    "vocabulary imports only the standard library",
 		Why:     "facts and reasons are shared by all cores; whatever they import, every core imports",
 		Applies: production(within(vocabulary...)),
@@ -60,21 +111,21 @@ var rules = []Rule{
 		}),
 	},
 	{
-		Name:    "cores and vocabulary do not touch the outside world",
+		Name:    "decisions and the diagnosis do not touch the outside world",
 		Why:     "the same facts must give the same decision: no clock, no chance, no context, no logging, no concurrency",
-		Applies: production(within(pure...)),
+		Applies: production(within("pkg/decide", "pkg/diagnosis")),
 		Faults:  imports(func(_, to string) bool { return under(to, outsideWorld...) }),
 	},
 	{
-		Name:    "cores and vocabulary do not read the wall clock",
+		Name:    "decisions and the diagnosis do not read the wall clock",
 		Why:     "the time of a decision is a fact in the snapshot, so that a pass can be repeated from a must-gather",
-		Applies: production(within(pure...)),
+		Applies: production(within("pkg/decide", "pkg/diagnosis")),
 		Faults:  func(p Package) []string { return prefixed("uses ", p.ClockUses) },
 	},
 	{
-		Name:    "cores and vocabulary hide no file behind a build constraint",
+		Name:    "decisions and the diagnosis hide no file behind a build constraint",
 		Why:     "a file that is not built here is not checked here, and a decision must not depend on the platform",
-		Applies: production(within(pure...)),
+		Applies: production(within("pkg/decide", "pkg/diagnosis")),
 		Faults:  func(p Package) []string { return prefixed("hides ", p.Hidden) },
 	},
 	{
@@ -87,12 +138,14 @@ var rules = []Rule{
 		Name:    "whoever observes knows the vocabulary and no decision",
 		Why:     "facts that were chosen to suit a decision would be a second implementation of it",
 		Applies: production(within(observers...)),
-		Faults:  imports(func(_, to string) bool { return under(ours(to), cores...) }),
+		Faults: imports(func(_, to string) bool {
+			return under(ours(to), cores...) || ours(to) == "pkg/decide" || ours(to) == replacement
+		}),
 	},
 	{
 		Name:    "cores are asked together, through pkg/decide",
 		Why:     "each further place that asks is one that may ask differently: another order, another snapshot",
-		Applies: production(func(p string) bool { return p == "pkg/explain" || p == "pkg/operator/pass" }),
+		Applies: production(func(p string) bool { return p == "pkg/explain" || p == "pkg/operator/pass" || p == replacement }),
 		Faults:  missing("pkg/decide"),
 	},
 	{
@@ -104,24 +157,27 @@ var rules = []Rule{
 	{
 		Name:    "only what carries out or explains decisions knows the cores",
 		Why:     "each further place that asks is one that may ask differently: another order, another snapshot",
-		Applies: production(func(p string) bool { return under(p, "pkg", "cmd") && !under(p, deciders...) && !under(p, pure...) }),
+		Applies: production(func(p string) bool { return under(p, product...) && !under(p, deciders...) && !under(p, pure...) }),
 		Faults:  imports(func(_, to string) bool { return under(ours(to), cores...) }),
 	},
 	{
-		Name: "controllers are known only to the starter",
-		Why:  "controllers that call each other decide together, and nobody sees where; what they share belongs below them",
-		Applies: func(p string) bool {
-			return under(p, "pkg") && p != "pkg/operator" && !under(p, "cmd/cli/command")
-		},
+		Name:    "controllers are known only to the starter",
+		Why:     "controllers that call each other decide together, and nobody sees where; what they share belongs below them",
+		Applies: func(p string) bool { return under(p, "pkg", "internal", "cmd/cli") && p != "pkg/operator" },
 		Faults: allImports(func(from, to string) bool {
 			return controller(ours(to)) != "" && controller(ours(to)) != controller(from)
 		}),
 	},
 	{
-		Name:    "what runs on hosts knows no Kubernetes",
-		Why:     "a host has to start its member without an API server, and the program is part of every start",
-		Applies: production(within("pkg/host", "cmd/etcd-member", "pkg/etcdclient")),
-		Faults:  imports(func(_, to string) bool { return under(to, "k8s.io", "github.com/openshift") && ours(to) == "" }),
+		Name: "what runs on hosts knows no Kubernetes",
+		Why:  "a host has to start its member without an API server, and the program is part of every start",
+		Applies: production(func(p string) bool {
+			// Only the plugin decodes objects.
+			return under(p, "pkg/host", "cmd/etcd-member", "pkg/etcdclient", "internal") && p != "internal/objects"
+		}),
+		Faults: imports(func(_, to string) bool {
+			return under(to, "k8s.io", "github.com/openshift") && ours(to) == "" || ours(to) == "internal/objects"
+		}),
 	},
 	{
 		Name:    "nothing imports the lab",
@@ -155,7 +211,7 @@ var rules = []Rule{
 	{
 		Name:    "each package has a doc.go with a package comment",
 		Why:     "what a package decides, what it never does and who may import it is the first thing a reader needs",
-		Applies: within("pkg", "cmd", "hack", "test", "bindata"),
+		Applies: within("pkg", "cmd", "internal", "hack", "test", "bindata"),
 		Faults: func(p Package) []string {
 			if p.HasDoc {
 				return nil

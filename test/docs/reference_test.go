@@ -37,6 +37,22 @@ func TestTheReferenceNamesWhatTheCodeHas(t *testing.T) {
 	}
 }
 
+func TestTheManualNamesEachFindingOfADiagnosis(t *testing.T) {
+	// A code is a constant, is set in a Finding, or is in a row of the rules for logs.
+	code := regexp.MustCompile(`(?:\t[A-Z]\w+ +=|Code:|\.Code[\w., ]* =|\t\{[A-Z]\w+,) "([A-Z]\w+)"`)
+	manual, found := read(t, repository, "docs/explain.md"), 0
+	for _, file := range filesIn(t, repository, []string{"pkg/diagnosis"}, ".go") {
+		for _, match := range code.FindAllStringSubmatch(read(t, repository, file), -1) {
+			if found++; !strings.Contains(manual, "`"+match[1]+"`") {
+				t.Errorf("%s has %s, which is not in docs/explain.md", file, match[1])
+			}
+		}
+	}
+	if found < 30 {
+		t.Errorf("only %d codes match %s", found, code)
+	}
+}
+
 func TestTheManualAndTheHostsHaveTheSameScripts(t *testing.T) {
 	const scripts = "pkg/host/install/scripts"
 	commands := read(t, repository, "docs/commands.md")
