@@ -7,8 +7,6 @@ SHELL := bash
 
 include hack/go.mk
 
-VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
-VERSION_VARIABLE := github.com/openshift/cluster-etcd-operator/cmd/cli/version.version
 # The version of etcd for `make test-next-etcd`.
 NEXT_ETCD ?= v3.7.4
 # Time spent on each fuzz target by `make test-fuzz`.

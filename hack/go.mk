@@ -3,6 +3,9 @@
 GO ?= go
 ROOT := $(dir $(lastword $(MAKEFILE_LIST)))..
 
+VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
+VERSION_VARIABLE := github.com/openshift/cluster-etcd-operator/cmd/cli/version.version
+
 # Kubernetes' modules are most of the first build. The image is built with LIBRARY_FLAGS empty.
 LIBRARY_FLAGS ?= '-gcflags=k8s.io/...=-l -dwarf=false'
 override GOFLAGS := $(or $(GOFLAGS),$(shell $(GO) env GOFLAGS 2>/dev/null)) -trimpath $(LIBRARY_FLAGS)

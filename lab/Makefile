@@ -18,7 +18,7 @@ build: command ## Build the command etcdlab into ../bin and the parts it runs in
 .PHONY: command
 command:
 	@echo 'building etcdlab'
-	@$(GO_BUILD) -v -ldflags -w -o ../bin/etcdlab ./cmd/etcdlab $(PROGRESS)
+	@$(GO_BUILD) -v -ldflags '-w -X $(VERSION_VARIABLE)=$(VERSION)' -o ../bin/etcdlab ./cmd/etcdlab $(PROGRESS)
 
 # Listing the packages downloads just the modules that have them. If that fails, the build tries again and says why.
 .PHONY: download

@@ -12,6 +12,8 @@ import (
 	"github.com/openshift-eng/openshift-tests-extension/pkg/extension/extensiontests"
 	"github.com/openshift-eng/openshift-tests-extension/pkg/util/sets"
 	"github.com/spf13/cobra"
+
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/version"
 )
 
 // testTimeout covers a replacement in a cloud, with its rollouts of the API servers.
@@ -40,6 +42,7 @@ func main() {
 	registry.Register(newExtension())
 	root := &cobra.Command{Use: "cluster-etcd-operator-tests-ext", Short: "Tests of the etcd operator that change the cluster in KUBECONFIG"}
 	root.AddCommand(extensioncmd.DefaultExtensionCommands(registry)...)
+	root.AddCommand(version.NewCommand())
 	if root.Execute() != nil {
 		os.Exit(1)
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// version is set by the build (VERSION_VARIABLE in the Makefile). A plain `go build` sets nothing.
+// version is set by the build (VERSION_VARIABLE in hack/go.mk). A plain `go build` sets nothing.
 var version = "unknown"
 
 // Get returns the version of the build, as the subcommand prints it.

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 	"google.golang.org/grpc/grpclog"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/version"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/session"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/preflight"
@@ -130,6 +131,7 @@ func newCommand() *cobra.Command {
 	command.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return usageError{err} })
 	command.CompletionOptions.DisableDefaultCmd = true
 	command.AddCommand(newUp(), newRun(), newList(), newJudge(), newSeries(), newSelftest(), newCampaign(), newExec(), newStatus(), newHost(), newBuild())
+	command.AddCommand(version.NewCommand())
 	return command
 }
 

@@ -66,7 +66,7 @@ const CompilerFlags = "-gcflags=k8s.io/...=-l -dwarf=false"
 const ldflags = "-s -w -X k8s.io/component-base/version.gitVersion=v1.36.3" +
 	" -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=36"
 
-// versionVariable is VERSION_VARIABLE of the Makefile. Of the parts, only etcd-member has it.
+// versionVariable is VERSION_VARIABLE of hack/go.mk. Of the parts, only etcd-member has it.
 const versionVariable = "github.com/openshift/cluster-etcd-operator/cmd/cli/version.version"
 
 // describe returns the version of the checkout, as the Makefile does.

@@ -180,9 +180,9 @@ func TestSomebodyWhoWaitsHearsHowFarTheBuildIs(t *testing.T) {
 }
 
 func TestTheLabSetsTheVersionAsMakeDoes(t *testing.T) {
-	makefile, err := os.ReadFile("../../../../Makefile")
+	makefile, err := os.ReadFile("../../../../hack/go.mk")
 	if err != nil || !strings.Contains(string(makefile), "VERSION_VARIABLE := "+versionVariable+"\n") {
-		t.Errorf("the Makefile has another variable than %s (%v)", versionVariable, err)
+		t.Errorf("hack/go.mk has another variable than %s (%v)", versionVariable, err)
 	}
 }
 
