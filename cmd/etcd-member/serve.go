@@ -30,7 +30,7 @@ func healthCommand() *cobra.Command {
 		Address: ":9980", Paths: map[string]string{"/readyz": localHTTP + serve.Ready, "/healthz": localHTTP + serve.Ready},
 		// The probe of a guard pod gives up after 5 s.
 		Patience: 4 * time.Second,
-		Files:    map[string]string{"/backup": filepath.Join(statusFolder(), backup.StatusFile)},
+		Files:    map[string]string{string(backup.StatusRoute): filepath.Join(statusFolder(), backup.StatusFile)},
 	}
 	r := record.Config{Endpoint: local, DataDirectory: dataDirectory, Log: os.Stderr}
 	command := serveCommand(&c, &cobra.Command{
@@ -39,8 +39,8 @@ func healthCommand() *cobra.Command {
 		RunE: func(command *cobra.Command, _ []string) error {
 			client := etcdclient.New(etcdclient.Config{TLS: c.TLS})
 			defer client.Close()
-			c.Files["/revision"] = filepath.Join(r.DataDirectory, start.RevisionFile)
-			c.Files["/disabled"] = filepath.Join(r.HostFolder, start.DisabledFile)
+			c.Files[string(start.RevisionRoute)] = filepath.Join(r.DataDirectory, start.RevisionFile)
+			c.Files[string(start.DisabledRoute)] = filepath.Join(r.HostFolder, start.DisabledFile)
 			status := &serve.Status{
 				Local: localHTTP, DataDirectory: r.DataDirectory, Disabled: func() bool { return start.IsDisabled(r.HostFolder) },
 				Data: func() (uint64, facts.MemberID) {

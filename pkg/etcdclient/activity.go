@@ -2,12 +2,9 @@ package etcdclient
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
-	"net"
-	"net/http"
 	"slices"
 
 	"github.com/prometheus/common/expfmt"
@@ -41,34 +38,11 @@ func (c *etcdConn) Activity(ctx context.Context) (Activity, error) {
 		return Activity{}, err
 	}
 	var activity Activity
-	err = get(ctx, c.url+"/metrics", config, func(metrics io.Reader) (err error) {
+	err = Get(ctx, c.url+"/metrics", config, func(metrics io.Reader) (err error) {
 		activity, err = readActivity(metrics)
 		return err
 	})
 	return activity, err
-}
-
-// get reads one of etcd's HTTP routes, on a connection of its own.
-func get(ctx context.Context, url string, config *tls.Config, read func(io.Reader) error) error {
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
-	if err != nil {
-		return err
-	}
-	transport := &http.Transport{
-		// The transport would go on dialling after the request has timed out.
-		DialContext:     func(_ context.Context, _, address string) (net.Conn, error) { return connect(ctx, address) },
-		TLSClientConfig: config, TLSHandshakeTimeout: ProbeTimeout,
-	}
-	defer transport.CloseIdleConnections()
-	answer, err := transport.RoundTrip(request)
-	if err != nil {
-		return err
-	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusOK {
-		return fmt.Errorf("read %s: %s", request.URL.Path, answer.Status)
-	}
-	return read(answer.Body)
 }
 
 var longCalls = []string{"Snapshot", "HashKV", "Defragment"}

@@ -19,7 +19,7 @@ import (
 // ReachPeer asks the peer port at host:port what etcd's own prober asks, on a new connection. The answer needs neither
 // quorum nor the database. config needs a certificate for the address from which this host connects.
 func ReachPeer(ctx context.Context, address string, config *tls.Config) error {
-	return get(ctx, "https://"+address+"/raft/probing", config, func(io.Reader) error { return nil })
+	return Get(ctx, "https://"+address+"/raft/probing", config, nil)
 }
 
 const (
@@ -39,7 +39,7 @@ type PeerCounts struct {
 
 // Peers reads the metrics of the member at a client URL.
 func Peers(ctx context.Context, url string, config *tls.Config) (peers map[facts.MemberID]PeerCounts, err error) {
-	err = get(ctx, url+"/metrics", config, func(metrics io.Reader) (err error) {
+	err = Get(ctx, url+"/metrics", config, func(metrics io.Reader) (err error) {
 		peers, err = readPeers(metrics)
 		return err
 	})

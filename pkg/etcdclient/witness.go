@@ -2,10 +2,8 @@ package etcdclient
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 
@@ -62,7 +60,11 @@ func (c *Client) Acknowledged(ctx context.Context, list MemberList, id facts.Mem
 			Progress map[string]struct{ Match uint64 }
 		} `json:"raft.status"`
 	}
-	if err := c.getJSON(ctx, leader.ClientURLs[0]+"/debug/vars", &vars); err != nil {
+	config, err := c.pool.credentials()
+	if err == nil {
+		err = GetJSON(ctx, leader.ClientURLs[0]+"/debug/vars", config, &vars)
+	}
+	if err != nil {
 		return Acknowledged{}, fmt.Errorf("read the raft status of member %s: %w", leader.ID, err)
 	}
 	progress, leads := vars.Raft.Progress[id.String()]
@@ -70,24 +72,4 @@ func (c *Client) Acknowledged(ctx context.Context, list MemberList, id facts.Mem
 		return Acknowledged{}, fmt.Errorf("member %s does not report that it is the leader of member %s", leader.ID, id)
 	}
 	return Acknowledged{Term: vars.Raft.Term, Index: progress.Match}, nil
-}
-
-func (c *Client) getJSON(ctx context.Context, url string, into any) error {
-	config, err := c.pool.credentials()
-	if err != nil {
-		return err
-	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
-	if err != nil {
-		return err
-	}
-	answer, err := (&http.Transport{TLSClientConfig: config, DisableKeepAlives: true}).RoundTrip(request)
-	if err != nil {
-		return err
-	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusOK {
-		return errors.New(answer.Status)
-	}
-	return json.NewDecoder(answer.Body).Decode(into)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
 
 // downloadFolder, beside the hourly backups, has a fetched or unpacked backup for as long as a command holds its lock.
@@ -20,9 +21,8 @@ const downloadFolder = ".download"
 // which no container that listens on the network can read. They leave etcd room on that disk.
 func UnpackingIn(folder string, o offsite.Options) backupfile.Options {
 	o.CheckSpace = func(bytes int64) error {
-		var disk unix.Statfs_t
-		err := unix.Statfs(folder, &disk)
-		if free, need := int64(disk.Bavail)*disk.Bsize, bytes+walSegments; err == nil && free < need {
+		free, err := files.Free(folder)
+		if need := bytes + walSegments; err == nil && free < need {
 			return fmt.Errorf("the disk with %s has %d MiB free, and the copy and etcd need %d: free space there", folder, free>>20, need>>20+1)
 		}
 		return err

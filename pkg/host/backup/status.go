@@ -14,6 +14,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
 )
 
 const (
@@ -23,6 +24,9 @@ const (
 	// mostStored is how many types of objects have a series each.
 	mostStored = 10
 )
+
+// StatusRoute is where a host answers with its StatusFile.
+const StatusRoute serve.Route[Status] = "/backup"
 
 // Status is what a host reports about its backups.
 type Status struct {

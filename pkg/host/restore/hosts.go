@@ -2,12 +2,9 @@ package restore
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -74,7 +71,7 @@ func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
 func (r *restoring) recorded(ctx context.Context, address string) int64 {
 	var record start.Revision
 	if config, err := r.TLS.Load(); err == nil {
-		_ = serve.Ask(ctx, address, "/revision", config, &record)
+		record, _ = start.RevisionRoute.Ask(ctx, address, config)
 	}
 	return record.MaxRevision
 }
@@ -116,7 +113,10 @@ func (r *restoring) addressOf(ctx context.Context, name string) string {
 	// The present database comes last, since it takes long to read.
 	for _, members := range []func() []backup.Member{
 		func() []backup.Member { return r.contents.Members },
-		func() []backup.Member { return r.runningMembers(ctx) },
+		func() []backup.Member {
+			running, _ := serve.AskMembers(ctx, net.JoinHostPort(r.address, strconv.Itoa(start.PeerPort)), r.TLS)
+			return running
+		},
 		func() []backup.Member { return r.stored().Members },
 	} {
 		for _, m := range members() {
@@ -128,27 +128,6 @@ func (r *restoring) addressOf(ctx context.Context, name string) string {
 		}
 	}
 	return ""
-}
-
-// runningMembers returns the members that etcd on this host knows. It tells its peers even without quorum.
-func (r *restoring) runningMembers(ctx context.Context) (members []backup.Member) {
-	config, err := r.TLS.Load()
-	if err != nil {
-		return nil
-	}
-	transport := &http.Transport{TLSClientConfig: config}
-	defer transport.CloseIdleConnections()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, start.URL(r.address, start.PeerPort)+"/members", nil)
-	if err != nil {
-		return nil
-	}
-	answer, err := (&http.Client{Transport: transport, Timeout: etcdclient.ProbeTimeout}).Do(request)
-	if err != nil {
-		return nil
-	}
-	defer answer.Body.Close()
-	_ = json.NewDecoder(io.LimitReader(answer.Body, 1<<20)).Decode(&members)
-	return members
 }
 
 // runs asks a host whether its etcd and its pod run, and if etcd is disabled, for the revision of its data. Without
@@ -169,15 +148,8 @@ func (r *restoring) runs(ctx context.Context, address string) (etcd facts.Fact, 
 		})
 	}
 	var disabled start.Disabled
-	own, err := clusterOf(r.data, r.HostFolder)
-	if err == nil {
-		err = serve.Ask(ctx, address, "/disabled", config, &disabled)
-	}
-	if err == nil && disabled.Cluster != "" && disabled.Cluster != own {
-		// The host took part in another restore than this one. Only it knows whether the file is about its present data.
-		if status, err := serve.AskStatus(ctx, address, config); err == nil && status.Code == facts.HostDisabled {
-			own = disabled.Cluster
-		}
+	if own, err := clusterOf(r.data, r.HostFolder); err == nil {
+		disabled = start.AskDisabled(ctx, address, config, own)
 	}
 	asked.Wait()
 	// OpenShift's restore procedure up to 4.17 moves the manifest away on the other hosts. A firewall that refuses
@@ -192,7 +164,7 @@ func (r *restoring) runs(ctx context.Context, address string) (etcd facts.Fact, 
 	switch {
 	case listens[0] || listens[1]:
 		return facts.True, listens[2], 0
-	case err == nil && disabled.Cluster != "" && disabled.Cluster == own && !disabled.Restores:
+	case disabled.Cluster != "" && !disabled.Restores:
 		// etcd does not start there with the data of the old cluster.
 		return facts.False, true, disabled.Revision
 	}

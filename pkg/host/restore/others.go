@@ -7,11 +7,10 @@ import (
 	"fmt"
 	"time"
 
-	"golang.org/x/sys/unix"
-
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
@@ -24,11 +23,10 @@ const (
 
 // situation finds out who else could go on with the old cluster. list is nil if that has no quorum, or this host no vote.
 func (r *restoring) situation(ctx context.Context) (s decide.Situation, list *etcdclient.MemberList, err error) {
-	var disk unix.Statfs_t
-	if err := unix.Statfs(r.DataDirectory, &disk); err != nil {
-		return s, nil, fmt.Errorf("read free space: %w", err)
+	if s.Free, err = files.Free(r.DataDirectory); err != nil {
+		return s, nil, err
 	}
-	s.Free, s.Need, s.Own, s.OneMember = int64(disk.Bavail)*disk.Bsize, r.need, r.own, r.OneMember
+	s.Need, s.Own, s.OneMember = r.need, r.own, r.OneMember
 	list = r.list(ctx)
 	s.Recorded = r.last.MaxRevision
 	if _, status, err := r.client.Status(ctx, r.Endpoint); err == nil {

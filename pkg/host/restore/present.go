@@ -7,10 +7,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"golang.org/x/sys/unix"
-
 	"github.com/openshift/cluster-etcd-operator/internal/database"
 	"github.com/openshift/cluster-etcd-operator/internal/progress"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
@@ -27,9 +26,8 @@ func (r *restoring) readPresent(ctx context.Context, read func(path string) erro
 	defer locked.Close()
 	// Closing the file stops the copy.
 	defer context.AfterFunc(ctx, func() { _ = locked.Close() })()
-	var disk unix.Statfs_t
 	info, err := locked.Stat()
-	if err != nil || unix.Statfs(path, &disk) != nil || int64(disk.Bavail)*disk.Bsize < info.Size()+logs {
+	if free, _ := files.Free(path); err != nil || free < info.Size()+logs {
 		return errors.New("there is no room for a copy of this host's database")
 	}
 	// If this process is killed, the next restore removes that directory.

@@ -3,7 +3,6 @@ package serve
 import (
 	"cmp"
 	"context"
-	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -15,6 +14,8 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
 
 const (
@@ -50,9 +51,8 @@ func (s *Status) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 func (s *Status) read(ctx context.Context) facts.HostStatus {
 	var free *int64
-	var disk syscall.Statfs_t
-	if syscall.Statfs(s.DataDirectory, &disk) == nil {
-		free = new(int64(disk.Bavail) * disk.Bsize)
+	if bytes, err := files.Free(s.DataDirectory); err == nil {
+		free = &bytes
 	}
 	status := s.cause(ctx, free)
 	status.FreeBytes, status.Syncs = free, s.syncs.times()
@@ -68,7 +68,7 @@ func (s *Status) cause(ctx context.Context, free *int64) facts.HostStatus {
 	ctx, cancel := context.WithTimeout(ctx, localTimeout)
 	defer cancel()
 	status := facts.NewHostStatus("", "")
-	switch err := get(ctx, s.Local+StatusPath, nil, &status); {
+	switch err := etcdclient.GetJSON(ctx, s.Local+StatusPath, nil, &status); {
 	case errors.Is(err, ErrNotFound), errors.Is(err, context.DeadlineExceeded):
 		// etcd has the port, and does not know the route. It exits if it cannot write.
 		return facts.NewHostStatus("", "")
@@ -113,17 +113,4 @@ func DiskCode(err error) facts.HostCode {
 		return facts.HostDiskNotWritable
 	}
 	return ""
-}
-
-// AskStatus returns the status of another host. config must have a client certificate. The error is ErrNotFound for a host of an
-// older release.
-func AskStatus(ctx context.Context, address string, config *tls.Config) (facts.HostStatus, error) {
-	var status facts.HostStatus
-	if err := Ask(ctx, address, StatusPath, config, &status); err != nil {
-		return facts.HostStatus{}, err
-	}
-	if status.Format != facts.HostStatusFormat {
-		return facts.HostStatus{}, fmt.Errorf("the status of %s has format %q, want %q", address, status.Format, facts.HostStatusFormat)
-	}
-	return status, nil
 }

@@ -4,16 +4,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
 
+	dto "github.com/prometheus/client_model/go"
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 const syncMetric = "etcd_disk_wal_fsync_duration_seconds"
@@ -49,22 +51,16 @@ func (s *Status) WatchSyncs(ctx context.Context, every time.Duration) {
 func (s *Status) readSyncs(ctx context.Context) (syncTotals, error) {
 	ctx, cancel := context.WithTimeout(ctx, facts.SyncPeriod)
 	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, s.Local+"/metrics", nil)
+	var families map[string]*dto.MetricFamily
+	err := etcdclient.Get(ctx, s.Local+"/metrics", nil, func(metrics io.Reader) (err error) {
+		parser := expfmt.NewTextParser(model.UTF8Validation)
+		if families, err = parser.TextToMetricFamilies(metrics); err != nil {
+			return fmt.Errorf("parse metrics: %w", err)
+		}
+		return nil
+	})
 	if err != nil {
 		return syncTotals{}, err
-	}
-	answer, err := (&http.Transport{DisableKeepAlives: true, DisableCompression: true}).RoundTrip(request)
-	if err != nil {
-		return syncTotals{}, err
-	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusOK {
-		return syncTotals{}, fmt.Errorf("read metrics: %s", answer.Status)
-	}
-	parser := expfmt.NewTextParser(model.UTF8Validation)
-	families, err := parser.TextToMetricFamilies(answer.Body)
-	if err != nil {
-		return syncTotals{}, fmt.Errorf("parse metrics: %w", err)
 	}
 	series := families[syncMetric].GetMetric()
 	if len(series) != 1 {

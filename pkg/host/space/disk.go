@@ -3,26 +3,20 @@ package space
 import (
 	"context"
 	"fmt"
-	"os"
-
-	"golang.org/x/sys/unix"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
 // DiskFree returns how many bytes are free on the disk with the member's data. Older pod manifests do not mount the
 // data directory in this container; then the etcd-readyz container on this host is asked.
-func DiskFree(ctx context.Context, dataDirectory string, files etcdclient.TLSFiles) (int64, error) {
-	if database := start.DatabaseIn(dataDirectory); isThere(database) {
-		var disk unix.Statfs_t
-		if err := unix.Statfs(database, &disk); err != nil {
-			return 0, fmt.Errorf("read the free space of %s: %w", dataDirectory, err)
-		}
-		return int64(disk.Bavail) * disk.Bsize, nil
+func DiskFree(ctx context.Context, dataDirectory string, certificates etcdclient.TLSFiles) (int64, error) {
+	if free, err := files.Free(start.DatabaseIn(dataDirectory)); err == nil {
+		return free, nil
 	}
-	config, err := files.Load()
+	config, err := certificates.Load()
 	if err != nil {
 		return 0, err
 	}
@@ -34,9 +28,4 @@ func DiskFree(ctx context.Context, dataDirectory string, files etcdclient.TLSFil
 		return 0, fmt.Errorf("the etcd-readyz container does not report the free space of %s", dataDirectory)
 	}
 	return *status.FreeBytes, nil
-}
-
-func isThere(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
 }

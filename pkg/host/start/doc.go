@@ -8,6 +8,7 @@
 //	damage.go    checks the WAL and the database before etcd starts
 //	compare.go   compares the data with that of a majority of the voters
 //	fence.go     whether a backup may have been restored on another host; others.go asks the hosts
+//	routes.go    what other hosts ask this one for, and whether one of them is disabled
 //	restored.go  takes restored data, and keeps disabled ones from starting
 //	address.go   hosts that have moved, and the addresses that an administrator has given for them
 //	aside.go     sets old data aside, and says which archives may be deleted

@@ -11,7 +11,6 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
-	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
@@ -89,14 +88,14 @@ func (c Config) ask(ctx context.Context, client *etcdclient.Client, f *Fence) {
 	for i := range f.Others {
 		o := &f.Others[i]
 		asked.Go(func() {
-			err := serve.Ask(ctx, o.Name, "/revision", config, &o.Record)
+			record, err := RevisionRoute.Ask(ctx, o.Name, config)
 			if config != nil && errors.As(err, new(x509.HostnameError)) {
 				// That host has moved, and has no new certificate yet. Every member's certificate is for localhost too.
 				moved := config.Clone()
 				moved.ServerName = "localhost"
-				err = serve.Ask(ctx, o.Name, "/revision", moved, &o.Record)
+				record, err = RevisionRoute.Ask(ctx, o.Name, moved)
 			}
-			o.Answers = err == nil
+			o.Record, o.Answers = record, err == nil
 		})
 		asked.Go(func() {
 			header, _, err := client.Status(ctx, URL(o.Name, ClientPort))

@@ -7,10 +7,9 @@ import (
 	"path/filepath"
 	"strconv"
 
-	"golang.org/x/sys/unix"
-
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
 
 // thresholdName has etcd defragment its database before it serves, if that frees so many MiB. The member is away anyway, and a
@@ -27,8 +26,7 @@ func (c Config) defragThreshold() string {
 		return ""
 	}
 	database, err := os.Stat(DatabaseIn(c.DataDirectory))
-	var disk unix.Statfs_t
-	if err != nil || unix.Statfs(c.DataDirectory, &disk) != nil || int64(disk.Bavail)*disk.Bsize < 2*database.Size() {
+	if free, _ := files.Free(c.DataDirectory); err != nil || free < 2*database.Size() {
 		return ""
 	}
 	mebibytes := database.Size() >> 20
@@ -53,8 +51,8 @@ const newWAL = 128 << 20
 // roomToJoin returns the free space on the data disk, and what a new member takes. Both are 0 if no old data is kept
 // there, since an administrator could move nothing away then.
 func (c Config) roomToJoin(ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList) (free, need int64) {
-	var disk unix.Statfs_t
-	if len(Archives(c.DataDirectory)) == 0 || unix.Statfs(c.DataDirectory, &disk) != nil {
+	free, err := files.Free(c.DataDirectory)
+	if len(Archives(c.DataDirectory)) == 0 || err != nil {
 		return 0, 0
 	}
 	need = newWAL
@@ -63,5 +61,5 @@ func (c Config) roomToJoin(ctx context.Context, client *etcdclient.Client, list 
 			need += status.DatabaseBytes
 		}
 	}
-	return int64(disk.Bavail) * disk.Bsize, need
+	return free, need
 }

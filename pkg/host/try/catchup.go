@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"os/exec"
 	"slices"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/internal/ports"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 // stopTimeout is how long etcd may take to stop before it is killed.
@@ -61,14 +61,5 @@ func hasCaughtUp(ctx context.Context, metrics string) bool {
 	// A read that began before the learner knew a leader would wait for the request timeout too.
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+metrics+"/readyz/linearizable_read", nil)
-	if err != nil {
-		return false
-	}
-	answer, err := http.DefaultClient.Do(request)
-	if err != nil {
-		return false
-	}
-	defer answer.Body.Close()
-	return answer.StatusCode == http.StatusOK
+	return etcdclient.Get(ctx, "http://"+metrics+"/readyz/linearizable_read", nil, nil) == nil
 }

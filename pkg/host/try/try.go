@@ -9,7 +9,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"os/exec"
 	"slices"
@@ -19,6 +18,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/internal/ports"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 // pause is the time between two questions whether etcd serves.
@@ -132,16 +132,8 @@ func alone(arguments, environment []string, folder string, addresses []string) (
 // serves reports whether etcd is ready, and has a certificate for clients and peers: it reads some files only after it is ready.
 func serves(ctx context.Context, addresses []string) bool {
 	// Restored data may come with alarm CORRUPT.
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+addresses[0]+"/readyz?exclude=data_corruption", nil)
-	if err != nil {
-		return false
-	}
-	answer, err := http.DefaultClient.Do(request)
-	if err != nil {
-		return false
-	}
-	defer answer.Body.Close()
-	return answer.StatusCode == http.StatusOK && shakesHands(ctx, addresses[1]) && shakesHands(ctx, addresses[2])
+	return etcdclient.Get(ctx, "http://"+addresses[0]+"/readyz?exclude=data_corruption", nil, nil) == nil &&
+		shakesHands(ctx, addresses[1]) && shakesHands(ctx, addresses[2])
 }
 
 // shakesHands reports whether a certificate comes from an address. That it wants one as well is no matter here.

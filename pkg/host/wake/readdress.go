@@ -2,14 +2,11 @@ package wake
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"maps"
 	"net"
-	"net/http"
 	"net/netip"
 	"path/filepath"
 	"slices"
@@ -19,6 +16,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
@@ -148,29 +146,16 @@ func planAddresses(members []database.Member, arguments []string, moved *start.A
 	return all, nil
 }
 
-// members reads the member list from the database, or else from the etcd that has locked it. That tells its peers even
-// without quorum.
+// members reads the member list from the database, or else from the etcd that has locked it.
 func (c Config) members(ctx context.Context, directory string, own etcdclient.TLSFiles) ([]database.Member, error) {
 	members, err := database.Members(ctx, start.DatabaseIn(directory))
 	if !errors.Is(err, database.ErrInUse) {
 		return members, err
 	}
-	config, err := own.Load()
-	if err != nil {
-		return nil, err
-	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+c.Member+"/members", nil)
-	if err != nil {
-		return nil, err
-	}
-	transport := &http.Transport{TLSClientConfig: config, DisableKeepAlives: true}
-	answer, err := (&http.Client{Transport: transport, Timeout: etcdclient.ProbeTimeout}).Do(request)
-	if err != nil {
+	if members, err = serve.AskMembers(ctx, c.Member, own); err != nil {
 		return nil, fmt.Errorf("%w; if etcd is starting, try again; if a certificate has expired, run `etcd-member wake` first", err)
 	}
-	defer answer.Body.Close()
-	err = json.NewDecoder(io.LimitReader(answer.Body, 1<<20)).Decode(&members)
-	return members, err
+	return members, nil
 }
 
 // certify makes etcd trust the signer, and adds an address to its peer certificate. The serving certificate stays: API

@@ -17,7 +17,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
-	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -45,8 +44,7 @@ func AskHosts(files etcdclient.TLSFiles) Ask {
 		if err != nil {
 			return status, err
 		}
-		err = serve.Ask(ctx, address, "/backup", config, &status)
-		return status, err
+		return backup.StatusRoute.Ask(ctx, address, config)
 	}
 }
 
