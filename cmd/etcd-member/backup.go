@@ -60,17 +60,19 @@ func backupCommand() *cobra.Command {
 	var keep int
 	var gib int64
 	command := &cobra.Command{
-		Use:   "backup FOLDER",
+		Use:   "backup DIRECTORY",
 		Short: "Back up etcd and the files of static pods into a directory",
 		Long: `Back up etcd and the files of static pods into a directory, which may hold other files.
 It needs no API server and no quorum. If etcd does not run, its files are backed up.
 The data of a member that is cut off may be old: then the names of the files say POSSIBLY_DIRTY.`,
+		Example: `  etcd-member backup /home/core/backup
+  etcd-member backup --encrypt-for "$(cat public-keys.txt)" /home/core/backup`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(command *cobra.Command, arguments []string) (err error) {
 			// A script may pass a variable that is not set. Nobody may get a backup that all can read for that.
 			if command.Flags().Changed("encrypt-for") {
 				if c.EncryptFor, err = age.ParseRecipients(strings.NewReader(keys)); err != nil {
-					return fmt.Errorf("no backup was made: read the public keys to encrypt for: %w", err)
+					return fmt.Errorf("no backup was made: --encrypt-for takes the age public keys themselves (age1...), not a file name: %w", err)
 				}
 			}
 			if err := findCertificate(&c.TLS); err != nil {
@@ -131,8 +133,8 @@ The data of a member that is cut off may be old: then the names of the files say
 	flags.StringVar(&c.DataDirectory, "data-dir", dataDirectory, "etcd's data directory, for a member that does not run")
 	flags.StringVar(&host, "host-dir", hostFolder, "directory with the etcd binaries, for test restores")
 	flags.StringVar(&c.Kubernetes, "kubernetes-dir", "/etc/kubernetes", "directory with manifests and static-pod-resources")
-	flags.StringVar(&keys, "encrypt-for", "", "encrypt the files for the age public keys in this file, one per line")
-	flags.BoolVar(&hourly, "hourly", false, "keep running: take hourly backups, prune old ones, test a restore daily, and clear the NOSPACE alarm once objects were deleted")
+	flags.StringVar(&keys, "encrypt-for", "", "encrypt the files for these age public `KEYS` (age1..., one per line; not a file name)")
+	flags.BoolVar(&hourly, "hourly", false, "for the pod only; keep running: take hourly backups, prune old ones, test a restore daily, and clear the NOSPACE alarm once objects were deleted")
 	flags.DurationVar(&c.TryEvery, "try-every", 0, "with --hourly, the interval between test restores (default: a day)")
 	flags.StringVar(&result, "result", "", "file to write a summary of the backup to")
 	flags.IntVar(&keep, "keep", 0, "create a subdirectory for the backup, and keep this many backups")

@@ -7,9 +7,12 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
+
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/version"
 )
 
 func main() {
@@ -17,15 +20,44 @@ func main() {
 		fmt.Fprintln(os.Stderr, runEtcdctl())
 		os.Exit(1)
 	}
-	root := &cobra.Command{Use: "etcd-member", Short: "Runs an etcd member on its host", SilenceUsage: true}
-	root.AddCommand(startCommand(), healthCommand(), metricsCommand(), leaveCommand(), tryCommand(), installCommand(), pruneCommand(), backupCommand(),
-		installBinaryCommand(), wakeCommand(), restoreCommand(), quorumRestoreCommand(), undoCommand(),
-		keysCommand(), listBackupsCommand(), disableCommand(), startNowCommand(), readdressCommand(), compareCommand())
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, os.Interrupt)
 	defer stop()
-	if err := root.ExecuteContext(ctx); err != nil {
+	if err := newRoot().ExecuteContext(ctx); err != nil {
 		os.Exit(1)
 	}
+}
+
+func newRoot() *cobra.Command {
+	cobra.EnableCommandSorting = false
+	root := &cobra.Command{
+		Use: "etcd-member",
+		Long: `Back up, restore and repair the etcd member on this control-plane host. It needs no API server.
+Run it as root, from ` + hostFolder + `/bin. Do not run the pod-only commands yourself.`,
+		SilenceUsage: true,
+	}
+	root.AddGroup(
+		&cobra.Group{ID: "administrator", Title: "Administrator's Commands:"},
+		&cobra.Group{ID: "pod", Title: "Pod-only Commands:"},
+	)
+	var examples []string
+	for _, command := range []*cobra.Command{
+		backupCommand(), listBackupsCommand(), restoreCommand(), quorumRestoreCommand(), undoCommand(), keysCommand(),
+		disableCommand(), startNowCommand(), wakeCommand(), readdressCommand(),
+	} {
+		first, _, _ := strings.Cut(command.Example, "\n")
+		command.GroupID, examples = "administrator", append(examples, first)
+		root.AddCommand(command)
+	}
+	root.Example = strings.Join(examples, "\n")
+	for _, command := range []*cobra.Command{
+		startCommand(), compareCommand(), leaveCommand(), healthCommand(), metricsCommand(), tryCommand(), installCommand(),
+		installBinaryCommand(), pruneCommand(),
+	} {
+		command.GroupID, command.Long = "pod", command.Short+".\nA pod runs this command. Do not run it yourself."
+		root.AddCommand(command)
+	}
+	root.AddCommand(version.NewCommand())
+	return root
 }
 
 // codedError has a termination message that the operator can read.

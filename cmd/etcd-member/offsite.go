@@ -36,9 +36,10 @@ func nodeOf(files etcdclient.TLSFiles) string {
 func listBackupsCommand() *cobra.Command {
 	var asJSON, bucket bool
 	command := &cobra.Command{
-		Use:   "list-backups",
-		Short: "List the backups on this host, and the off-site copies",
-		Args:  cobra.NoArgs,
+		Use:     "list-backups",
+		Short:   "List the backups on this host, and the off-site copies",
+		Example: "  etcd-member list-backups",
+		Args:    cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {
 			c := backup.Config{Kubernetes: filepath.Dir(resources), StatusFolder: statusFolder(), Now: time.Now}
 			if err := findCertificate(&c.TLS); err != nil {

@@ -14,7 +14,7 @@ func readdressCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:     "readdress NAME=ADDRESS...",
 		Short:   "Update the members' IP addresses on this host, after an address change has broken quorum",
-		Example: "  etcd-member readdress --yes master-0=192.0.2.20 master-1=192.0.2.21 master-2=192.0.2.22",
+		Example: "  etcd-member readdress master-0=192.0.2.20 master-1=192.0.2.21 master-2=192.0.2.22",
 		Args:    cobra.MinimumNArgs(1),
 		RunE: func(command *cobra.Command, addresses []string) error {
 			c.Now = time.Now()

@@ -32,6 +32,9 @@ func restoreCommand() *cobra.Command {
 		Long: `Restore etcd on this host from a backup. The operator re-adds the other members.
 The backup is first checked and restored beside the current data. Only then is etcd stopped; its old data is kept.
 It can be interrupted at any time and run again.`,
+		Example: `  etcd-member restore --dry-run /home/core/backup
+  etcd-member restore --lost master-1,master-2 /home/core/backup
+  etcd-member restore --identity key.txt s3://etcd-backups`,
 	}), &c.Fetch)
 }
 
@@ -41,6 +44,8 @@ func quorumRestoreCommand() *cobra.Command {
 		Short: "Recover from permanent quorum loss with the data on this host",
 		Long: `Recover from permanent quorum loss with the data on this host. The operator re-adds the other members.
 Run it on the host with the latest data. It works like a restore, and can be interrupted like one.`,
+		Example: `  etcd-member quorum-restore --dry-run --lost master-1,master-2
+  etcd-member quorum-restore --lost master-1,master-2`,
 		Args: cobra.NoArgs,
 	})
 }
@@ -52,16 +57,18 @@ func undoCommand() *cobra.Command {
 		Long: `Roll back to the data that this host had before the last restore. The operator re-adds the other members.
 DIRECTORY is a before-restore-* or member-removed-archive-* directory in /var/lib/etcd, to go back further.
 It works like a restore: the current data is kept, so running it twice undoes the undo.`,
+		Example: `  etcd-member undo-restore --dry-run
+  etcd-member undo-restore /var/lib/etcd/before-restore-2026-03-01_120000`,
 		Args: cobra.MaximumNArgs(1),
 	})
 }
 
-// restoring completes the command for a restore. Its argument is the folder with the backup.
+// restoring completes the command for a restore. Its argument names the backup.
 func restoring(c *restore.Config, command *cobra.Command) *cobra.Command {
 	c.End, c.Now, c.Out = wake.EndEtcd, time.Now, os.Stdout
 	var yes bool
 	command.RunE = func(command *cobra.Command, arguments []string) error {
-		// A script may pass a variable that is not set. Without a folder, the data of this host would be restored.
+		// A script may pass a variable that is not set. Without it, the data of this host would be restored.
 		if slices.Contains(arguments, "") {
 			return errors.New("nothing was changed: specify the backup directory")
 		}
@@ -118,9 +125,10 @@ func keysCommand() *cobra.Command {
 	return takingBackup(&cobra.Command{
 		Use:   "restore-encryption-keys BACKUP",
 		Short: "Add the encryption keys of a backup to this host's API server, and restart it",
-		Long: `Add the encryption keys of a backup to this host's API server, and RESTART THE API SERVER.
+		Long: `Add the encryption keys of a backup to this host's API server, and restart that API server.
 It keeps writing with its present key, so the current data stays readable. Run it on each control-plane host, one at a
 time, when a restore asks for it.`,
+		Example: "  etcd-member restore-encryption-keys /home/core/backup",
 		RunE: func(command *cobra.Command, arguments []string) error {
 			// As for a restore, a lost SSH connection does not stop it.
 			signal.Ignore(syscall.SIGHUP, syscall.SIGPIPE)
@@ -136,6 +144,7 @@ func startNowCommand() *cobra.Command {
 		Short: "Stop waiting for hosts that do not answer, and start etcd on its data",
 		Long: `Stop waiting for hosts that do not answer, and start etcd on its data.
 Run it only if no backup was restored on those hosts: otherwise you risk a split brain.`,
+		Example: "  etcd-member start-now",
 	}, func(ctx context.Context, data, host string) error {
 		err := start.StartNow(ctx, data, host)
 		if err == nil {
@@ -149,6 +158,10 @@ func disableCommand() *cobra.Command {
 	return onHost(&cobra.Command{
 		Use:   "disable",
 		Short: "Stop etcd on this host, and keep it from starting until it can join a restored cluster",
+		Long: `Stop etcd on this host, and keep it from starting until it can join a restored cluster. Its data is kept.
+Without quorum, run it on each other host that is up before you restore. To undo it if no restore follows:
+  rm ` + hostFolder + "/" + start.DisabledFile,
+		Example: "  etcd-member disable",
 	}, func(ctx context.Context, data, host string) error {
 		return restore.Disable(ctx, data, host, wake.EndEtcd, os.Stdout)
 	})

@@ -74,9 +74,9 @@ func startCommand() *cobra.Command {
 
 // addTLS adds the flags for a certificate that a member has.
 func addTLS(flags *pflag.FlagSet, files *etcdclient.TLSFiles) {
-	flags.StringVar(&files.Certificate, "cert", "", "certificate of this member")
-	flags.StringVar(&files.Key, "key", "", "its key")
-	flags.StringVar(&files.Authorities, "cacert", "", "CA bundle for verifying the other side's certificate")
+	flags.StringVar(&files.Certificate, "cert", "", "file with the TLS certificate of this member")
+	flags.StringVar(&files.Key, "key", "", "file with the TLS private key that belongs to --cert")
+	flags.StringVar(&files.Authorities, "cacert", "", "file with the CA bundle for verifying the other side's certificate")
 }
 
 // become puts a program in the place of this one. It returns only if that fails.

@@ -14,9 +14,14 @@ import (
 func wakeCommand() *cobra.Command {
 	c := wake.Config{Resources: resources, Manifests: manifests, Member: "127.0.0.1:2380", End: wake.EndEtcd, Out: os.Stdout}
 	command := &cobra.Command{
-		Use:   "wake [the first host's file, or - for standard input]",
+		Use:   "wake [FILE]",
 		Short: "Renew this host's etcd certificates after they expired while the cluster was switched off",
-		Args:  cobra.MaximumNArgs(1),
+		Long: `Renew this host's etcd certificates after they expired while the cluster was switched off.
+Run it without FILE on the first host. On each other host, FILE is the first host's signer.pem, or - for standard input.`,
+		Example: `  etcd-member wake
+  etcd-member wake --yes
+  etcd-member wake --yes - < signer.pem`,
+		Args: cobra.MaximumNArgs(1),
 		RunE: func(command *cobra.Command, file []string) (err error) {
 			switch {
 			case len(file) == 0:

@@ -44,7 +44,7 @@ type Options struct {
 // AddFlags adds the flags for Identity, Settings and SkipSignature.
 func (o *Options) AddFlags(flags *pflag.FlagSet) {
 	o.identities = new([]age.Identity)
-	flags.StringVar(&o.Identity, "identity", o.Identity, "file with the age private key of an encrypted backup; - for standard input")
+	flags.StringVar(&o.Identity, "identity", o.Identity, "file with the age private key of an encrypted backup or an off-site copy; - for standard input")
 	flags.StringVar(&o.Settings, "settings", o.Settings, "directory with the keys of the etcd-offsite Secret, one file each")
 	flags.BoolVar(&o.SkipSignature, "skip-signature", false, "accept an off-site copy that anyone could have made, if the signing key is lost")
 }
