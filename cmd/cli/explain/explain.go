@@ -15,6 +15,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
 
@@ -66,14 +67,16 @@ cluster that runs the stock operator.`,
 			return nil
 		},
 		RunE: func(c *cobra.Command, _ []string) (err error) {
-			if watching {
-				return watchCluster(c.Context(), connection, output, c.OutOrStdout())
-			}
 			var document *explain.Explanation
+			var cluster *livegather.Cluster
 			if input.Gather != "" {
 				document, err = fromDirectory(input.Gather)
+			} else if cluster, err = connection.Cluster(); err != nil {
+				return fmt.Errorf("%w\nWithout a cluster, --from-dir explains a must-gather", err)
+			} else if watching {
+				return watchCluster(c.Context(), cluster, output, c.OutOrStdout())
 			} else {
-				document, err = fromCluster(c.Context(), connection)
+				document, err = explainCluster(c.Context(), cluster)
 			}
 			if err != nil {
 				return err

@@ -10,7 +10,6 @@ import (
 	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
@@ -22,22 +21,6 @@ const (
 	documentPath      = "/api/v1/namespaces/" + explain.Namespace + "/configmaps/" + explain.ConfigMap
 	etcdPath          = "/apis/operator.openshift.io/v1/etcds/cluster"
 )
-
-func connect(connection *command.Connection) (*livegather.Cluster, error) {
-	cluster, err := connection.Cluster()
-	if err != nil {
-		return nil, fmt.Errorf("%w\nWithout a cluster, --from-dir explains a must-gather", err)
-	}
-	return cluster, nil
-}
-
-func fromCluster(ctx context.Context, connection *command.Connection) (*explain.Explanation, error) {
-	cluster, err := connect(connection)
-	if err != nil {
-		return nil, err
-	}
-	return explainCluster(ctx, cluster)
-}
 
 // explainCluster diagnoses a running cluster. It adds what the operator publishes, or else asks the operator's rules itself.
 func explainCluster(ctx context.Context, cluster *livegather.Cluster) (*explain.Explanation, error) {

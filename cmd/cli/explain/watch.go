@@ -15,9 +15,9 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 )
 
 const (
@@ -28,11 +28,7 @@ const (
 )
 
 // watchCluster prints the document of a running cluster whenever it changes, until it is interrupted.
-func watchCluster(ctx context.Context, connection *command.Connection, format string, out io.Writer) error {
-	cluster, err := connect(connection)
-	if err != nil {
-		return err
-	}
+func watchCluster(ctx context.Context, cluster *livegather.Cluster, format string, out io.Writer) error {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	file, isFile := out.(*os.File)

@@ -24,17 +24,15 @@ type Observer func(context.Context, *rest.Config) (observe.Observation, error)
 
 // NewCommand returns the plugin's subcommand `preflight`.
 func NewCommand(connection *command.Connection) *cobra.Command {
-	return newCommand(connection, throughAPIServer, "through its API server")
+	return newCommand(connection, nil, "through its API server")
 }
 
 // NewCommandInPod returns the subcommand `preflight` for a binary that can reach etcd as the operator does.
 func NewCommandInPod(connection *command.Connection, inPod Observer) *cobra.Command {
-	return newCommand(connection, inPod.fromCluster, "from a pod like the operator's")
+	return newCommand(connection, inPod, "from a pod like the operator's")
 }
 
-type reader func(context.Context, *command.Connection) (explain.Preflight, error)
-
-func newCommand(connection *command.Connection, fromCluster reader, how string) *cobra.Command {
+func newCommand(connection *command.Connection, inPod Observer, how string) *cobra.Command {
 	var input command.Input
 	c := &cobra.Command{
 		Use:   "preflight",
@@ -47,10 +45,12 @@ It checks the running cluster ` + how + `. With --must-gather it checks those fi
 		PreRunE: func(c *cobra.Command, _ []string) error { return input.Validate(c) },
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			var result explain.Preflight
-			if input.Gather != "" {
-				result, err = fromDirectory(input.Gather)
+			if input.Gather == "" && inPod != nil {
+				result, err = inPod.fromCluster(c.Context(), connection)
+			} else if gathered, err := gather(c.Context(), input.Gather, connection); err != nil {
+				return err
 			} else {
-				result, err = fromCluster(c.Context(), connection)
+				result = explain.Inspect(gathered).Preflight()
 			}
 			if err != nil {
 				return err
@@ -88,12 +88,16 @@ func (o Observer) fromCluster(ctx context.Context, connection *command.Connectio
 	return explain.NewPreflightWithEvidence(seen, evidence, nil), nil
 }
 
-func fromDirectory(path string) (explain.Preflight, error) {
-	gathered, err := mustgather.Read(path)
-	if err != nil {
-		return explain.Preflight{}, err
+// gather reads files, or else a running cluster from outside, where etcd's client certificate is not at hand.
+func gather(ctx context.Context, path string, connection *command.Connection) (*mustgather.Gathered, error) {
+	if path != "" {
+		return mustgather.Read(path)
 	}
-	return explain.Inspect(gathered).Preflight(), nil
+	cluster, err := connection.Cluster()
+	if err != nil {
+		return nil, fmt.Errorf("%w\nWithout a cluster, --from-dir checks a must-gather", err)
+	}
+	return cluster.Gather(ctx)
 }
 
 // printVerdict prints the lines, and returns the verdict as an error if it is no.

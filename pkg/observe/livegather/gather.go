@@ -104,10 +104,8 @@ func (c *Cluster) gather(ctx context.Context, everything bool) (*mustgather.Gath
 	if err := c.reachable(ctx); err != nil {
 		return nil, err
 	}
-	var (
-		found files
-		all   sync.WaitGroup
-	)
+	found := files{byName: map[string]mustgather.Answer{}}
+	var all sync.WaitGroup
 	for _, r := range resources {
 		if r.file == secretsFile && !everything {
 			continue
@@ -125,12 +123,7 @@ func (c *Cluster) gather(ctx context.Context, everything bool) (*mustgather.Gath
 	}
 	all.Go(func() { c.clusterAPIMachines(ctx, &found) })
 	all.Wait()
-	found.add("timestamp", []byte(time.Now().UTC().Truncate(time.Second).Format(time.RFC3339)+"\n"), nil)
-	tree, err := found.tree()
-	if err != nil {
-		return nil, err
-	}
-	gathered, err := mustgather.ReadFS(tree)
+	gathered, err := mustgather.FromAnswers(found.byName, time.Now().UTC().Truncate(time.Second))
 	if err != nil {
 		return nil, fmt.Errorf("read the answers of %s: %w", c.config.Host, err)
 	}

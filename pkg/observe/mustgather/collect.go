@@ -181,19 +181,23 @@ func (c *collector) read(from *unpack.File, limit int64) ([]byte, error) {
 }
 
 func (c *collector) readLog(g *candidate, name string, from *unpack.File) error {
-	_, member, _ := strings.Cut(name, "/etcd-")
-	member, _, _ = strings.Cut(member, "/")
-	if g.logs[member] == nil {
-		g.logs[member] = &memberLogs{directory: strings.TrimSuffix(path.Dir(name), "/rotated")}
-	}
 	in, err := from.Text(maxLogBytes)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = in.Close() }()
+	return g.readLog(name, io.TeeReader(in, counter{&c.logBytes}))
+}
+
+func (g *candidate) readLog(name string, in io.Reader) error {
+	_, member, _ := strings.Cut(name, "/etcd-")
+	member, _, _ = strings.Cut(member, "/")
+	if g.logs[member] == nil {
+		g.logs[member] = &memberLogs{directory: strings.TrimSuffix(path.Dir(name), "/rotated")}
+	}
 	// oc fetches a log again as NAME.insecure.log after an error, and the kubelet keeps a log while it compresses it.
 	original := strings.NewReplacer(".insecure", "", ".gz", "", ".tmp", "").Replace(path.Base(name))
-	return g.logs[member].Read(original, io.TeeReader(in, counter{&c.logBytes}))
+	return g.logs[member].Read(original, in)
 }
 
 type counter struct{ bytes *atomic.Int64 }

@@ -2,7 +2,9 @@ package mustgather_test
 
 import (
 	"encoding/base64"
+	"errors"
 	"fmt"
+	"reflect"
 	"regexp"
 	"strings"
 	"testing"
@@ -230,5 +232,23 @@ func TestAnInsightsArchive(t *testing.T) {
 		if !holds {
 			t.Errorf("%s: %+v, %v", what, e, g.Warnings)
 		}
+	}
+}
+
+func TestAnswersAreReadLikeFiles(t *testing.T) {
+	answers := map[string]mustgather.Answer{}
+	for name, text := range healthy() {
+		answers[name] = mustgather.Answer{Text: []byte(text)}
+	}
+	want := with(tree{"timestamp": noon.Format(time.RFC3339)})
+	got := must(mustgather.FromAnswers(answers, noon))
+	if diff := cmp.Diff(want, got, cmp.Exporter(func(reflect.Type) bool { return true })); diff != "" || len(got.Evidence.Logs) != 1 {
+		t.Errorf("%d logs; -files +answers:\n%s", len(got.Evidence.Logs), diff)
+	}
+
+	answers[podList] = mustgather.Answer{Text: answers[podList].Text, Err: errors.New("forbidden")}
+	got = must(mustgather.FromAnswers(answers, noon))
+	if got.Objects.Pods.Complete != facts.Unknown || !strings.Contains(fmt.Sprint(got.Damage), "pods.yaml: forbidden") {
+		t.Errorf("the pods are %v, and the damage is %v", got.Objects.Pods.Complete, got.Damage)
 	}
 }

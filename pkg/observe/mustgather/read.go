@@ -101,9 +101,37 @@ func Read(name string) (*Gathered, error) {
 }
 
 // ReadFS reads a tree that has the layout of a must-gather.
+//
+// Deprecated: use Read for files, and FromAnswers for what is in memory.
 func ReadFS(tree fs.FS) (*Gathered, error) {
 	c := newCollector()
 	return c.result("the gathered files", (&unpack.Walker{Visitor: c}).WalkFS(tree))
+}
+
+// Answer is what a running cluster gave for one file of a must-gather, or why it gave nothing.
+type Answer struct {
+	Text []byte
+	Err  error
+}
+
+// FromAnswers reads the answers of a running cluster, by their paths in a must-gather.
+func FromAnswers(answers map[string]Answer, at time.Time) (*Gathered, error) {
+	c := newCollector()
+	c.times["."] = []time.Time{at}
+	for _, name := range slices.Sorted(maps.Keys(answers)) {
+		f := file{location: locate(name), err: answers[name].Err}
+		if f.part == "" {
+			continue
+		}
+		g := c.candidate(f.location, ".")
+		if f.err == nil && f.part == logs {
+			f.err = g.readLog(f.name, bytes.NewReader(answers[name].Text))
+		} else if f.err == nil {
+			f.text = withoutBulk(f.part, answers[name].Text)
+		}
+		g.files = append(g.files, f)
+	}
+	return c.result("the gathered files", nil)
 }
 
 func (c *collector) result(name string, walked error) (*Gathered, error) {

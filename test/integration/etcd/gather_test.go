@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -45,7 +46,11 @@ func (c *cluster) gather(t *testing.T, timeout string) *mustgather.Gathered {
 		}
 		files["namespaces/openshift-etcd/pods/etcd-"+h.name+"/etcd/etcd/logs/current.log"] = &fstest.MapFile{Data: log}
 	}
-	gathered, err := mustgather.ReadFS(files)
+	answers := map[string]mustgather.Answer{}
+	for name, file := range files {
+		answers[name] = mustgather.Answer{Text: file.Data}
+	}
+	gathered, err := mustgather.FromAnswers(answers, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
