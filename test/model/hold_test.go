@@ -35,9 +35,15 @@ func TestHolds(t *testing.T) {
 
 func TestCoresThatIgnoreAHoldAreFound(t *testing.T) {
 	for found, c := range map[string]cores{
-		"R20.2": {rollout: func(s facts.Snapshot) rollout.Decision { s.Hold = facts.Hold{}; return rollout.DecideView(facts.NewView(&s)) }},
+		"R20.2": {rollout: func(s facts.Snapshot) rollout.Decision {
+			s.Hold = facts.Hold{}
+			return rollout.DecideView(facts.NewView(&s))
+		}},
 		// The guards then wait for the end of the upgrade, and the replacement waits for them.
-		"L": {guard: func(s facts.Snapshot) guard.Decision { s.Hold = facts.Hold{}; return guard.DecideView(facts.NewView(&s)) }},
+		"L": {guard: func(s facts.Snapshot) guard.Decision {
+			s.Hold = facts.Hold{}
+			return guard.DecideView(facts.NewView(&s))
+		}},
 	} {
 		if x := explore(replacementDuringHeldUpgrade(), c); x.violation == nil || !strings.HasPrefix(x.violation.what, found) {
 			t.Errorf("want a violation of %s, got %+v", found, x.violation)
