@@ -104,8 +104,8 @@ func TestThereIsOneAnswerAboutAMember(t *testing.T) {
 			change: func(g *gather) {
 				g.replace(alarmFile, `"alarms":null`, fmt.Sprintf(`"alarms":[{"memberID":%d,"alarm":2}]`, ft.B.ID()))
 			}},
-		"a Machine without a nodeRef owns a member": {healthy: 3, says: "its Machine machine-b is being replaced",
-			edits: []ft.Edit{ft.Voter(ft.D), ft.HostDead(ft.B, time.Hour), ft.Deleting(ft.B)}, change: func(g *gather) {
+		"only its address shows a member's Machine": {healthy: 3, says: "its Machine machine-b is being replaced",
+			edits: []ft.Edit{ft.Voter(ft.D), ft.HostDead(ft.B, time.Hour), ft.NodeGone(ft.B), ft.Deleting(ft.B)}, change: func(g *gather) {
 				g.replace(machineB, "nodeRef:", "former:")
 			}},
 	} {
