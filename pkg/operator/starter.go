@@ -151,13 +151,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	versions := status.NewVersionGetter()
 	versions.SetVersion("raw-internal", settings.OperatorVersion)
 	controllers := append(operandControllers(ctx, shared, c, etcd, settings, operand, openShift, versions),
-		clusterOperatorStatus(ctx, cc, c, loop, versions),
-		loglevel.NewClusterOperatorLoggingController(c.etcd, cc.EventRecorder),
-		managementstatecontroller.NewOperatorManagementStateController(name, c.etcd, cc.EventRecorder),
-		removeStaleConditions(c.etcd, cc.EventRecorder),
-		unsupportedconfigoverridescontroller.NewUnsupportedConfigOverridesController(name, c.etcd, cc.EventRecorder),
-		configobservation.New(configobservation.Config{Kubernetes: c.kube, OperatorClient: c.etcd, APIServers: openShift.Config().V1().APIServers(), Recorder: cc.EventRecorder}),
-	)
+		libraryControllers(ctx, cc, c, loop, openShift, versions)...)
 	fresh := leaseReader(cc, c, settings).Fresh
 	for _, controller := range []pass.Controller{
 		hook.NewWithClusterAPI(shared, c.machine.MachineV1beta1(), c.dynamic, strips),
@@ -192,6 +186,19 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		return ErrRestored
 	}
 	return nil
+}
+
+// libraryControllers returns the controllers that every OpenShift operator has.
+func libraryControllers(ctx context.Context, cc *controllercmd.ControllerContext, c clients, loop *pass.Loop,
+	openShift configinformers.SharedInformerFactory, versions status.VersionGetter) []factory.Controller {
+	return []factory.Controller{
+		clusterOperatorStatus(ctx, cc, c, loop, versions),
+		loglevel.NewClusterOperatorLoggingController(c.etcd, cc.EventRecorder),
+		managementstatecontroller.NewOperatorManagementStateController(name, c.etcd, cc.EventRecorder),
+		removeStaleConditions(c.etcd, cc.EventRecorder),
+		unsupportedconfigoverridescontroller.NewUnsupportedConfigOverridesController(name, c.etcd, cc.EventRecorder),
+		configobservation.New(configobservation.Config{Kubernetes: c.kube, OperatorClient: c.etcd, APIServers: openShift.Config().V1().APIServers(), Recorder: cc.EventRecorder}),
+	}
 }
 
 // openRecord appends, so that an operator that is started again goes on in the same file. Only the operator's own user may read
