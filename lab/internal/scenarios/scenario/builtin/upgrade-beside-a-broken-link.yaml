@@ -21,6 +21,9 @@ steps:
 - assert: {name: one member is away at a time in the upgrade, that: healthyVoters >= 2}
 - run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
 - run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator OPERATOR_IMAGE=operator']}
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    merge: {spec: {forceRedeploymentReason: upgrade}}
 - operator: {do: start}
 - wait:
     until: >-
