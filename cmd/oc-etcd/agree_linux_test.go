@@ -3,7 +3,10 @@ package main
 import (
 	"bytes"
 	"context"
+	"crypto/hmac"
 	"crypto/sha256"
+	"encoding/base64"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -212,5 +215,42 @@ func TestForceRestoresWithoutADamagedArchiveAndNeverADamagedSnapshot(t *testing.
 		if said := firstStepOfRestore(t, restore.Config{Backup: directory, Force: c.force}); !strings.Contains(said, c.want) {
 			t.Errorf("want %q in:\n%s", c.want, said)
 		}
+	}
+}
+
+func TestARestoreAndVerifyTakeADownloadedCopyOnlyWithItsSignature(t *testing.T) {
+	snapshot, signingKey := snapshotOf(t, "a"), strings.Repeat("k", 32)
+	signed := fmt.Appendf(nil, `{"format":"etcd-offsite-copy/v1","object":"copy","files":[{"name":%q,"bytes":%d,"sha256":"%x"}]}`,
+		snapshotFile, len(snapshot), sha256.Sum256(snapshot))
+	mac := hmac.New(sha256.New, []byte(signingKey))
+	mac.Write(signed)
+	signature := fmt.Appendf(nil, `{"signed":%s,"hmacSHA256":%q}`, signed, base64.StdEncoding.EncodeToString(mac.Sum(nil)))
+	key, err := age.GenerateX25519Identity()
+	check(t, err)
+	content := packed(t, fileSet{offsite.SignatureFile: signature, snapshotFile: snapshot}.tar(t),
+		func(w io.Writer) (io.WriteCloser, error) { return zstd.NewWriter(w) })
+	content = packed(t, content, func(w io.Writer) (io.WriteCloser, error) { return age.Encrypt(w, key.Recipient()) })
+	for stored, want := range map[string]string{signingKey: "is intact", strings.Repeat("x", 32): "its signature matches no line"} {
+		files := fileSet{"copy": content, "key": []byte(key.String()), "settings/" + offsite.SigningKey: []byte(stored)}
+		_, out, log := runAmong(t, files, "verify", "--identity=key", "--settings=settings", "copy")
+		restored := firstStepOfRestore(t, restore.Config{Backup: "copy", Fetch: offsite.Options{Identity: "key", Settings: "settings"}})
+		if !strings.Contains(out+log, want) || !strings.Contains(restored, want) {
+			t.Errorf("want %q from both:\n%s%s\n%s", want, out, log, restored)
+		}
+	}
+}
+
+func TestUnpackingStopsWhenTheDiskHasNoMoreRoom(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "db.gz")
+	check(t, os.WriteFile(path, packed(t, snapshotOf(t, strings.Repeat("a", 20<<20)), withGzip), 0o600))
+	full, room := errors.New("full"), int64(16<<20)
+	_, err := backupfile.Open(t.Context(), path, backupfile.Options{Options: offsite.Options{CheckSpace: func(bytes int64) error {
+		if room -= bytes; room < 0 {
+			return full
+		}
+		return nil
+	}}})
+	if !errors.Is(err, full) {
+		t.Errorf("got %v", err)
 	}
 }

@@ -179,7 +179,8 @@ func (x *extraction) save(name, source string, from io.Reader) error {
 	defer step.Stop()
 	for range maxUnpacked / piece {
 		if err = x.ctx.Err(); err == nil && x.options.CheckSpace != nil {
-			err = x.options.CheckSpace(piece)
+			// The disk is shared with etcd, whose syncs would wait behind a pile of unwritten pages.
+			err = cmp.Or(to.Sync(), x.options.CheckSpace(piece))
 		}
 		if err != nil {
 			return err

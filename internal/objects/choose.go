@@ -42,7 +42,7 @@ func ParseTargets(arguments []string) (targets []Target, err error) {
 	}
 	named := len(arguments) > 1 || strings.Contains(strings.Join(arguments, ""), "/")
 	if slices.ContainsFunc(targets, func(t Target) bool { return t.Type == "" || named && t.Name == "" || strings.Contains(t.Name, "/") }) {
-		return nil, fmt.Errorf("%q is neither TYPE[,TYPE...] [NAME...] nor TYPE/NAME...", strings.Join(arguments, " "))
+		return nil, fmt.Errorf("cannot read %q: name types as cm,secret, and objects as `cm a b` or `cm/a secret/b`", strings.Join(arguments, " "))
 	}
 	return targets, nil
 }

@@ -20,6 +20,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
@@ -72,7 +73,7 @@ func newest(t *testing.T, folder string) (backup.Backup, backup.Contents) {
 		t.Fatalf("found %d backups, %v", len(found), err)
 	}
 	last := found[len(found)-1]
-	contents, err := last.Check()
+	contents, err := checkBackup(t.Context(), last)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -391,4 +392,14 @@ func TestASnapshotOfAMemberThatIsDownFailsWithoutADeadline(t *testing.T) {
 			t.Error("a member that is down sent a snapshot")
 		}
 	}
+}
+
+// checkBackup reads a backup as a restore does.
+func checkBackup(ctx context.Context, b backup.Backup) (backup.Contents, error) {
+	opened, err := backupfile.Open(ctx, filepath.Join(b.Folder, b.Snapshot), backupfile.Options{})
+	if err != nil {
+		return backup.Contents{}, err
+	}
+	defer opened.Close()
+	return opened.Check(ctx, nil)
 }

@@ -35,7 +35,7 @@ func keysOfBackups(t *testing.T, folder string) (keys []int) {
 			t.Fatalf("no backup in %s: %v", place, err)
 		}
 		for _, b := range found {
-			contents, err := b.Check()
+			contents, err := checkBackup(t.Context(), b)
 			if err != nil || b.Manifest == nil {
 				t.Fatalf("%+v is not whole: %v", b, err)
 			}

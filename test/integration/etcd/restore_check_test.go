@@ -128,7 +128,7 @@ func TestABackupWhoseEncryptionKeyIsGoneIsRestoredAfterOneStep(t *testing.T) {
 	refuses(t, config, "restore-encryption-keys.sh "+config.Backup)
 	restarts := 0
 	for range 2 {
-		if err := restore.AddKeys(t.Context(), config.Backup, resources, func() error { restarts++; return nil }, t.Output()); err != nil {
+		if err := config.AddKeys(t.Context(), resources, func() error { restarts++; return nil }); err != nil {
 			t.Fatal(err)
 		}
 	}
