@@ -21,9 +21,10 @@ var clusterCommands = [][]string{
 	{"explain"}, {"explain", "--watch"}, {"preflight"}, {"replace", "a"}, {"backups"}, {"backup"}, {"hold", "--for", "1h"}, {"resume"},
 }
 
-// twoClusters sets KUBECONFIG to a file with the contexts "current" and "other", whose server refuses everything. run
-// also returns each kind of request that the server got, as "CONTEXT IMPERSONATED-USER".
-func twoClusters(t *testing.T) (run func(args ...string) (status int, output string, requests []string)) {
+// runWithTwoClusters sets KUBECONFIG to a file with the contexts "current" and "other", whose server refuses everything.
+// It also returns each kind of request that the server got, as "CONTEXT IMPERSONATED-USER". Each run has its own server,
+// because a request can still arrive after its command has returned.
+func runWithTwoClusters(t *testing.T, args ...string) (status int, output string, requests []string) {
 	var mutex sync.Mutex
 	var got []string
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -44,19 +45,14 @@ func twoClusters(t *testing.T) (run func(args ...string) (status int, output str
 	}
 	t.Setenv("KUBECONFIG", file)
 	t.Setenv("KUBERNETES_SERVICE_HOST", "")
-	return func(args ...string) (int, string, []string) {
-		var out strings.Builder
-		status := command.Execute(newRoot("oc-etcd"), args, &out, &out)
-		mutex.Lock()
-		defer mutex.Unlock()
-		requests := slices.Compact(got)
-		got = nil
-		return status, out.String(), requests
-	}
+	var out strings.Builder
+	status = command.Execute(newRoot("oc-etcd"), args, &out, &out)
+	mutex.Lock()
+	defer mutex.Unlock()
+	return status, out.String(), slices.Compact(slices.Clone(got))
 }
 
 func TestEachCommandFollowsTheConnectionFlags(t *testing.T) {
-	run := twoClusters(t)
 	for _, words := range clusterCommands {
 		for _, test := range []struct{ before, after, want string }{
 			{want: "current "},
@@ -67,7 +63,7 @@ func TestEachCommandFollowsTheConnectionFlags(t *testing.T) {
 			{after: "--request-timeout soon"},
 		} {
 			args := slices.Concat(strings.Fields(test.before), words, strings.Fields(test.after))
-			if status, out, requests := run(args...); status != command.StatusFailed || strings.Join(requests, ",") != test.want {
+			if status, out, requests := runWithTwoClusters(t, args...); status != command.StatusFailed || strings.Join(requests, ",") != test.want {
 				t.Errorf("%q: status %d, requests %q, want %q\n%s", args, status, requests, test.want, out)
 			}
 		}
@@ -75,7 +71,7 @@ func TestEachCommandFollowsTheConnectionFlags(t *testing.T) {
 }
 
 func TestAnEmptyConnectionFlagIsWrongUsage(t *testing.T) {
-	run, root := twoClusters(t), newRoot("oc-etcd")
+	root := newRoot("oc-etcd")
 	var flags []string
 	root.PersistentFlags().VisitAll(func(f *pflag.Flag) { flags = append(flags, "--"+f.Name) })
 	if !slices.Contains(flags, "--kubeconfig") || !slices.Contains(flags, "--context") {
@@ -87,7 +83,7 @@ func TestAnEmptyConnectionFlagIsWrongUsage(t *testing.T) {
 			words = clusterCommands[i]
 		}
 		for _, flag := range flags {
-			status, out, requests := run(append(slices.Clone(words), flag+"=")...)
+			status, out, requests := runWithTwoClusters(t, append(slices.Clone(words), flag+"=")...)
 			if status != command.StatusUsage || len(requests) > 0 || !strings.Contains(out, flag+`" flag: it must not be empty`) {
 				t.Errorf("%s %s=: status %d, requests %q\n%s", words, flag, status, requests, out)
 			}
