@@ -65,8 +65,8 @@ func backupCommand() *cobra.Command {
 		Long: `Back up etcd and the files of static pods into a directory, which may hold other files.
 It needs no API server and no quorum. If etcd does not run, its files are backed up.
 The data of a member that is cut off may be old: then the names of the files say POSSIBLY_DIRTY.`,
-		Example: `  etcd-member backup /home/core/backup
-  etcd-member backup --encrypt-for "$(cat public-keys.txt)" /home/core/backup`,
+		Example: `  etcd-member backup /var/backup/etcd
+  etcd-member backup --encrypt-for "$(cat public-keys.txt)" /var/backup/etcd`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(command *cobra.Command, arguments []string) (err error) {
 			// A script may pass a variable that is not set. Nobody may get a backup that all can read for that.

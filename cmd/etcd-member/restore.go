@@ -32,8 +32,8 @@ func restoreCommand() *cobra.Command {
 		Long: `Restore etcd on this host from a backup. The operator re-adds the other members.
 The backup is first checked and restored beside the current data. Only then is etcd stopped; its old data is kept.
 It can be interrupted at any time and run again.`,
-		Example: `  etcd-member restore --dry-run /home/core/backup
-  etcd-member restore --lost master-1,master-2 /home/core/backup
+		Example: `  etcd-member restore --dry-run /var/backup/etcd
+  etcd-member restore --lost master-1,master-2 /var/backup/etcd
   etcd-member restore --identity key.txt s3://etcd-backups`,
 	}), &c.Fetch)
 }
@@ -128,7 +128,7 @@ func keysCommand() *cobra.Command {
 		Long: `Add the encryption keys of a backup to this host's API server, and restart that API server.
 It keeps writing with its present key, so the current data stays readable. Run it on each control-plane host, one at a
 time, when a restore asks for it.`,
-		Example: "  etcd-member restore-encryption-keys /home/core/backup",
+		Example: "  etcd-member restore-encryption-keys /var/backup/etcd",
 		RunE: func(command *cobra.Command, arguments []string) error {
 			// As for a restore, a lost SSH connection does not stop it.
 			signal.Ignore(syscall.SIGHUP, syscall.SIGPIPE)
