@@ -10,6 +10,7 @@ import (
 	"io"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"unique"
 
@@ -136,6 +137,8 @@ func (live Revisions) Add(c database.Change) error {
 // Read returns the live keys of a database file.
 func Read(ctx context.Context, path string, log io.Writer) (Revisions, error) {
 	live := Revisions{}
-	_, err := Walk(ctx, path, log, live.Add)
-	return live, err
+	if _, err := Walk(ctx, path, log, live.Add); err != nil {
+		return nil, fmt.Errorf("read %s: %w", filepath.Base(path), err)
+	}
+	return live, nil
 }
