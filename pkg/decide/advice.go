@@ -139,15 +139,8 @@ func mayBeRepairable(node *facts.Node) bool {
 
 // surplusMachine returns a Machine that hosts no member, if it has failed or the others are as many as desired.
 func surplusMachine(v *facts.View, name facts.MachineName) reason.Target {
-	var machine *facts.Machine
-	others := 0
-	for _, m := range v.SortedMachines {
-		if m.Name == name {
-			machine = m
-		} else if !m.Deleting {
-			others++
-		}
-	}
+	machine := facts.First(v.SortedMachines, func(m *facts.Machine) bool { return m.Name == name })
+	others := facts.Count(v.SortedMachines, func(m *facts.Machine) bool { return m.Name != name && !m.Deleting })
 	if machine == nil || machine.Deleting || !v.MachineAPI.Holds() {
 		return reason.Target{}
 	}
@@ -188,15 +181,5 @@ func residents(v *facts.View, node *facts.Node, machine *facts.Machine) []*facts
 
 // memberNamed returns the member with a label; nil if there is none, or more than one.
 func memberNamed(v *facts.View, label string) *facts.HostedMember {
-	var found *facts.HostedMember
-	for _, m := range v.SortedMembers {
-		if m.Label() != label {
-			continue
-		}
-		if found != nil {
-			return nil
-		}
-		found = m
-	}
-	return found
+	return facts.Only(v.SortedMembers, func(m *facts.HostedMember) bool { return m.Label() == label })
 }

@@ -1,8 +1,7 @@
 package decide
 
 import (
-	"slices"
-
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
@@ -13,12 +12,8 @@ func Joining(d *membership.Decision) reason.Finding {
 	if d.Action == membership.AddLearner || d.Action == membership.PromoteLearner {
 		return d.Finding
 	}
-	i := slices.IndexFunc(d.Refused, func(r membership.Refusal) bool {
+	return facts.First(d.Refused, func(r membership.Refusal) bool {
 		// WaitingForAnotherChange would only point back at the removal.
 		return r.Action != membership.RemoveMember && !membership.Rests(r.Reason) && r.Reason != reason.WaitingForAnotherChange
-	})
-	if i < 0 {
-		return reason.Finding{}
-	}
-	return d.Refused[i].Finding
+	}).Finding
 }

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -113,12 +114,8 @@ func (s Situation) turn(period time.Duration) time.Time {
 // made when the clock was wrong.
 func (s Situation) isDue() bool {
 	turn := s.turn(Every)
-	for _, b := range s.Backups {
-		if !b.Time.Before(turn) && !b.Time.After(s.Now) {
-			return s.isFirstCopyDue()
-		}
-	}
-	return true
+	return !slices.ContainsFunc(s.Backups, func(b Backup) bool { return !b.Time.Before(turn) && !b.Time.After(s.Now) }) ||
+		s.isFirstCopyDue()
 }
 
 // Late says that a node has missed backups, whatever the node itself reports. It returns the zero Finding if the node has missed

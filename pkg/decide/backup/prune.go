@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -68,12 +69,7 @@ func leastMissed(backups []Backup, made string) int {
 		if b.Name == made || b.Proved && len(backups) > 2 || b.Name == beforeUpgrade && ordinary {
 			continue
 		}
-		var substitutes int
-		for _, newer := range backups[:i] {
-			if rank(newer) >= rank(b) {
-				substitutes++
-			}
-		}
+		substitutes := facts.Count(backups[:i], func(newer Backup) bool { return rank(newer) >= rank(b) })
 		if substitutes >= most {
 			least, most = i, substitutes
 		}

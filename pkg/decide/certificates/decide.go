@@ -160,12 +160,7 @@ func (p *draft) firstWithout(all []CA, servers bool) string {
 	if !p.APIServerList.Holds() {
 		return "every API server"
 	}
-	for i := range p.APIServers {
-		if !hasAll(p.APIServers[i].Trusts, all) {
-			return p.APIServers[i].Name
-		}
-	}
-	return ""
+	return facts.First(p.APIServers, func(server APIServer) bool { return !hasAll(server.Trusts, all) }).Name
 }
 
 func etcdOn(m *Member) string { return "etcd on node " + string(m.Node) }

@@ -3,6 +3,7 @@ package certificates
 import (
 	"slices"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -50,10 +51,5 @@ func (p *draft) firstBehindRestore() string {
 	// The restored status of API servers says that they trust the issuers, which was true at the time of the backup.
 	// Only a bundle that also has the host's CAs is newer than the restore.
 	both := append(issuers, p.Restored.CAs...)
-	for _, server := range p.APIServers {
-		if !server.Lost && !hasAll(server.Trusts, both) {
-			return server.Name
-		}
-	}
-	return ""
+	return facts.First(p.APIServers, func(server APIServer) bool { return !server.Lost && !hasAll(server.Trusts, both) }).Name
 }

@@ -9,16 +9,7 @@ const enoughVoters = 3
 // VotersOnNodes returns how many voters besides the bootstrap member are healthy, and how many it takes until that one may go
 // (rule R15.2). need is 0 while the desired number of replicas is not known.
 func (v *View) VotersOnNodes() (healthy, need int) {
-	voters := 0
-	for _, m := range v.SortedMembers {
-		if m.Learner || m.Name == BootstrapMember {
-			continue
-		}
-		voters++
-		if m.IsHealthy() {
-			healthy++
-		}
-	}
+	healthy = Count(v.SortedMembers, func(m *HostedMember) bool { return !m.Learner && m.Name != BootstrapMember && m.IsHealthy() })
 	if !v.Desired.Known() {
 		return healthy, 0
 	}
@@ -29,5 +20,5 @@ func (v *View) VotersOnNodes() (healthy, need int) {
 	if v.UnsafeNonHA {
 		need = 1
 	}
-	return healthy, max(need, Quorum(voters))
+	return healthy, max(need, Quorum(v.nodeVoters()))
 }

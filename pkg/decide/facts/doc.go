@@ -9,6 +9,7 @@
 //	owner.go     which Machine and Node a member belongs to
 //	view.go      the Snapshot in one order, with counts of voters
 //	address.go   text that becomes an address; anything else is an InputError with object, field and remedy
+//	search.go    finding and counting items of a list
 //
 // A decision reads the View and nothing else.
 package facts

@@ -44,14 +44,10 @@ func (f Fact) String() string {
 
 // MarshalJSON writes true, false, or null for unknown, so that a recorded Snapshot can be read by anything.
 func (f Fact) MarshalJSON() ([]byte, error) {
-	switch f {
-	case True:
-		return []byte("true"), nil
-	case False:
-		return []byte("false"), nil
-	default:
+	if f != True && f != False {
 		return []byte("null"), nil
 	}
+	return []byte(f.String()), nil
 }
 
 // UnmarshalJSON reads what MarshalJSON writes; anything else is an error that quotes it.

@@ -64,12 +64,7 @@ func (v *View) IsOrphan(m *HostedMember) bool {
 
 // StatusOf returns the node status of a node, or nil if it has none.
 func (s *Snapshot) StatusOf(name NodeName) *NodeStatus {
-	for i := range s.NodeStatuses {
-		if s.NodeStatuses[i].Node == name {
-			return &s.NodeStatuses[i]
-		}
-	}
-	return nil
+	return Find(s.NodeStatuses, func(status NodeStatus) bool { return status.Node == name })
 }
 
 // MayBeInstalling reports whether a node may be on its way to another revision: its status does not say otherwise.

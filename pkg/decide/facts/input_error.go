@@ -36,17 +36,17 @@ const (
 func (e *InputError) Error() string {
 	value := "it"
 	if e.Value != "" {
-		value = `"` + printable(e.Value, maxValue, `"\`) + `"`
+		value = `"` + Printable(e.Value, maxValue, `"\`) + `"`
 	}
-	return "read " + printable(e.Field, maxName, "") + " of " + printable(e.Object, maxName, "") + ": " +
-		value + " " + printable(e.Problem, maxProblem, "") + "; " + printable(e.Remedy, maxRemedy, "")
+	return "read " + Printable(e.Field, maxName, "") + " of " + Printable(e.Object, maxName, "") + ": " +
+		value + " " + Printable(e.Problem, maxProblem, "") + "; " + Printable(e.Remedy, maxRemedy, "")
 }
 
 const cutMark = "..."
 
-// printable returns s with every rune that is not printable, and every one in escape, as a Go escape sequence, cut so
+// Printable returns s with every rune that is not printable, and every one in escape, as a Go escape sequence, cut so
 // that it is no longer than limit bytes. What reverses or hides text on a screen is not printable.
-func printable(s string, limit int, escape string) string {
+func Printable(s string, limit int, escape string) string {
 	var out []byte
 	whole := 0
 	for i := 0; i < len(s); {

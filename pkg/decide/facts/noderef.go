@@ -1,5 +1,7 @@
 package facts
 
+import "slices"
+
 // doubtNodeRefs finds the Machines whose nodeRef names the Node of another Machine, too, and that are not seen to have an
 // address of it although they have some. A Node has one Machine, so some of these nodeRefs are wrong (rule R3).
 func (v *View) doubtNodeRefs() {
@@ -18,25 +20,11 @@ func (v *View) likeItsNode(machine *Machine) bool {
 
 // namedByAnother reports whether another Machine names the same Node (rule R3).
 func (v *View) namedByAnother(machine *Machine) bool {
-	if machine.NodeRef == "" {
-		return false
-	}
-	for _, other := range v.SortedMachines {
-		if other != machine && other.NodeRef == machine.NodeRef {
-			return true
-		}
-	}
-	return false
+	return machine.NodeRef != "" &&
+		slices.ContainsFunc(v.SortedMachines, func(other *Machine) bool { return other != machine && other.NodeRef == machine.NodeRef })
 }
 
-func (v *View) doubted(machine *Machine) bool {
-	for _, d := range v.DoubtedNodeRefs {
-		if d == machine {
-			return true
-		}
-	}
-	return false
-}
+func (v *View) doubted(machine *Machine) bool { return slices.Contains(v.DoubtedNodeRefs, machine) }
 
 // byNodeAlone reports whether a Machine's nodeRef, which another Machine has too, is all that ties it to the member: none
 // of its own addresses is the member's, or that Node's (rule R3).

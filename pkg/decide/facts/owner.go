@@ -1,5 +1,7 @@
 package facts
 
+import "slices"
+
 // OwnerState says how well a member's owner is known.
 type OwnerState uint8
 
@@ -140,31 +142,17 @@ func (v *View) breakTie(m *Member, claims []*Machine) *Machine {
 		}
 	}
 	if m.Name != "" {
-		if machine := only(claims, func(c *Machine) bool { return string(c.NodeRef) == m.Name }); machine != nil {
+		if machine := Only(claims, func(c *Machine) bool { return string(c.NodeRef) == m.Name }); machine != nil {
 			return machine
 		}
 	}
 	switch {
 	case m.IsHealthy():
-		return only(claims, func(c *Machine) bool { return !c.Deleting && c.NodeRef != "" })
+		return Only(claims, func(c *Machine) bool { return !c.Deleting && c.NodeRef != "" })
 	case m.Health == Unhealthy && !m.Learner:
-		return only(claims, func(c *Machine) bool { return c.Deleting })
+		return Only(claims, func(c *Machine) bool { return c.Deleting })
 	}
 	return nil
-}
-
-func only(claims []*Machine, is func(*Machine) bool) *Machine {
-	var match *Machine
-	for _, c := range claims {
-		if !is(c) {
-			continue
-		}
-		if match != nil {
-			return nil
-		}
-		match = c
-	}
-	return match
 }
 
 func (v *View) withNode(m *Member, o Owner) Owner {
@@ -239,15 +227,9 @@ func (v *View) MachineOfNode(node *Node) (machine *Machine, ambiguous bool) {
 	return machine, false
 }
 
-// machineWhere returns the last Machine of which something is so, and of how many it is.
+// machineWhere returns the first Machine of which something is so, and of how many it is.
 func (v *View) machineWhere(is func(*Machine) bool) (machine *Machine, matches int) {
-	for _, c := range v.SortedMachines {
-		if is(c) {
-			machine = c
-			matches++
-		}
-	}
-	return machine, matches
+	return First(v.SortedMachines, is), Count(v.SortedMachines, is)
 }
 
 // Hosting reports whether a Machine hosts any member, from the owners of a member list that was read (rules R3, R4.4).
@@ -300,10 +282,5 @@ func (v *View) claimsMember(machine *Machine, m *Member) bool {
 		return true
 	}
 	var buffer [maxClaimsWithoutHeap]*Machine
-	for _, c := range v.claims(m, buffer[:0]) {
-		if c == machine {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(v.claims(m, buffer[:0]), machine)
 }

@@ -27,12 +27,9 @@ func (v *View) hasNodesToGrow() bool {
 	if v.bootstraps() {
 		return false
 	}
-	staying := 0
-	for _, node := range v.SortedNodes {
-		if node.ControlPlane && node.Present.Holds() && !node.Deleting && v.machineStays(node) {
-			staying++
-		}
-	}
+	staying := Count(v.SortedNodes, func(node *Node) bool {
+		return node.ControlPlane && node.Present.Holds() && !node.Deleting && v.machineStays(node)
+	})
 	// Without the Machine API, too many Nodes suggest that workers have the label by mistake (rule R5.1).
 	mislabelled := v.MachineAPI.Fails() && staying > GrownSize+1 && v.Voters <= 1
 	return staying >= GrownSize && !mislabelled
@@ -55,13 +52,7 @@ func (v *View) bootstraps() bool {
 
 // nodeVoters counts the voters without the bootstrap member.
 func (v *View) nodeVoters() int {
-	count := 0
-	for _, m := range v.SortedMembers {
-		if !m.Learner && m.Name != BootstrapMember {
-			count++
-		}
-	}
-	return count
+	return Count(v.SortedMembers, func(m *HostedMember) bool { return !m.Learner && m.Name != BootstrapMember })
 }
 
 // Single reports whether the cluster has one voter by design, so that there is no quorum to protect (rule R11). A larger

@@ -129,12 +129,7 @@ func (v *View) Node(name NodeName) *Node {
 
 // Member returns the member with an id, or nil when there is none.
 func (v *View) Member(id MemberID) *HostedMember {
-	for _, m := range v.SortedMembers {
-		if m.ID == id {
-			return m
-		}
-	}
-	return nil
+	return First(v.SortedMembers, func(m *HostedMember) bool { return m.ID == id })
 }
 
 // EndpointsNameVoters reports whether ConfigMap etcd-endpoints names exactly the present voters, but one: 0 for all of them
@@ -186,10 +181,5 @@ func flag(b bool) byte {
 
 // Share reports whether two address lists have an address in common.
 func Share(a, b []netip.Addr) bool {
-	for _, x := range a {
-		if slices.Contains(b, x) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(a, func(x netip.Addr) bool { return slices.Contains(b, x) })
 }

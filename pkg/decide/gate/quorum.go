@@ -140,12 +140,7 @@ func hasClique(v *facts.View, chosen, candidates members, size int) bool {
 
 // unreached returns the first of others that is not known to be linked with m, or nil.
 func unreached(v *facts.View, m *facts.HostedMember, others members) *facts.HostedMember {
-	for _, other := range others {
-		if other != m && !v.Linked(m.ID, other.ID).Holds() {
-			return other
-		}
-	}
-	return nil
+	return facts.First(others, func(other *facts.HostedMember) bool { return other != m && !v.Linked(m.ID, other.ID).Holds() })
 }
 
 // missingLink names two of some voters that are not linked, or else two of which that is unknown.

@@ -27,10 +27,7 @@ func (q *question) restart() (bool, reason.Finding) {
 }
 
 func (q *question) status() *facts.NodeStatus {
-	if status := q.StatusOf(q.node); status != nil {
-		return status
-	}
-	return &facts.NodeStatus{}
+	return cmp.Or(q.StatusOf(q.node), &facts.NodeStatus{})
 }
 
 // judgeRestart keeps invariants I11 and I15.

@@ -78,13 +78,7 @@ func (p *draft) neededVoters() (objections []reason.Finding) {
 // guardsToCome counts the guards that there are, and those that this same decision creates. These become Ready during the
 // install. Uncounted, they would let a drain pass (rule R8.2).
 func (p *draft) guardsToCome() int {
-	count := len(p.Guards)
-	for i := range p.nodes {
-		if p.nodes[i].comes() {
-			count++
-		}
-	}
-	return count
+	return len(p.Guards) + facts.Count(p.nodes, func(n guardedNode) bool { return n.comes() })
 }
 
 // currentMachines counts the control-plane Machines that have, or will have, a host: less those let go without a member,
@@ -95,12 +89,7 @@ func (p *draft) currentMachines() int {
 	if p.MachineAPI.Fails() {
 		return nodes
 	}
-	count := 0
-	for _, machine := range p.SortedMachines {
-		if p.isCurrent(machine) {
-			count++
-		}
-	}
+	count := facts.Count(p.SortedMachines, p.isCurrent)
 	if !p.MachineAPI.Holds() {
 		return max(count, nodes)
 	}
@@ -120,13 +109,9 @@ func (p *draft) isCurrent(machine *facts.Machine) bool {
 
 // controlPlaneNodes counts a Node that could not be read as well: a larger count only refuses more (invariant I4).
 func (p *draft) controlPlaneNodes() int {
-	count := 0
-	for _, node := range p.SortedNodes {
-		if node.Present == facts.Unknown || node.Present.Holds() && node.ControlPlane {
-			count++
-		}
-	}
-	return count
+	return facts.Count(p.SortedNodes, func(node *facts.Node) bool {
+		return node.Present == facts.Unknown || node.Present.Holds() && node.ControlPlane
+	})
 }
 
 // surplusIsLeaving: more voters than desired, and the Machine of one is deleting: drains wait until it has left.
@@ -138,10 +123,8 @@ func (p *draft) surplusIsLeaving() bool {
 }
 
 func (p *draft) leavingVoter() *facts.Machine {
-	for _, m := range p.SortedMembers {
-		if !m.Learner && m.Leaves() {
-			return m.Machine
-		}
+	if m := facts.First(p.SortedMembers, func(m *facts.HostedMember) bool { return !m.Learner && m.Leaves() }); m != nil {
+		return m.Machine
 	}
 	return nil
 }
@@ -171,13 +154,7 @@ func (p *draft) guardsWithoutVote() []facts.NodeName {
 }
 
 func (p *draft) readyGuards() int {
-	count := 0
-	for _, g := range p.SortedGuards {
-		if g.Ready && !g.Deleting {
-			count++
-		}
-	}
-	return count
+	return facts.Count(p.SortedGuards, func(g *facts.Guard) bool { return g.Ready && !g.Deleting })
 }
 
 // whyDrainsWait says in words what drains wait for, each thing named; empty when one may pass (rule R7.7, L4).
@@ -244,10 +221,5 @@ func (p *draft) machinesWithoutVoter() []facts.MachineName {
 }
 
 func (p *draft) hostsVoter(machine *facts.Machine) bool {
-	for _, m := range p.SortedMembers {
-		if !m.Learner && m.Machine == machine {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(p.SortedMembers, func(m *facts.HostedMember) bool { return !m.Learner && m.Machine == machine })
 }

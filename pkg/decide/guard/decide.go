@@ -1,6 +1,9 @@
 package guard
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
@@ -183,13 +186,9 @@ func (p *draft) readNodes() {
 
 // at returns the entry for a node, in name order, made if it is not there yet.
 func (p *draft) at(name facts.NodeName) *guardedNode {
-	i := 0
-	for ; i < len(p.nodes) && p.nodes[i].name < name; i++ {
-	}
-	if i == len(p.nodes) || p.nodes[i].name != name {
-		p.nodes = append(p.nodes, guardedNode{})
-		copy(p.nodes[i+1:], p.nodes[i:])
-		p.nodes[i] = guardedNode{name: name, node: p.Node(name)}
+	i, found := slices.BinarySearchFunc(p.nodes, name, func(n guardedNode, name facts.NodeName) int { return cmp.Compare(n.name, name) })
+	if !found {
+		p.nodes = slices.Insert(p.nodes, i, guardedNode{name: name, node: p.Node(name)})
 	}
 	return &p.nodes[i]
 }

@@ -1,6 +1,7 @@
 package guard
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -28,9 +29,7 @@ func (p *draft) judgePods() []Pod {
 			pod = Pod{Action: PodKeep, Refused: PodDelete, Finding: doubt}
 		}
 		pod.Node = n.name
-		if pod.Subject == "" {
-			pod.Subject = string(n.name)
-		}
+		pod.Subject = cmp.Or(pod.Subject, string(n.name))
 		pods = append(pods, pod)
 	}
 	return pods
@@ -180,12 +179,9 @@ func (p *draft) judgeRemake(n *guardedNode, pod Pod) Pod {
 // mayBeRefusedInError reports whether the gate might permit a new guard if more were known. The budget closes for it then: what
 // is not known lets no drain pass that would otherwise wait (invariant I4).
 func (p *draft) mayBeRefusedInError(n *guardedNode, no reason.Finding) bool {
-	possible := 0
-	for i := range p.nodes {
-		if m := p.nodes[i].voter; m != nil && m != n.voter && m.CountsAs() != facts.Unhealthy {
-			possible++
-		}
-	}
+	possible := facts.Count(p.nodes, func(other guardedNode) bool {
+		return other.voter != nil && other.voter != n.voter && other.voter.CountsAs() != facts.Unhealthy
+	})
 	return no.Reason == reason.WaitingForOtherVoters && possible >= no.Need ||
 		no.Reason == reason.PeerLinkUnknown || no.Reason == reason.OpenCallsUnknown
 }

@@ -1,6 +1,7 @@
 package membership
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -30,12 +31,7 @@ func (p *draft) considerAdds() {
 
 // addressIsMember: a peer URL of some member has one of the node's addresses, so the node already has its member.
 func (p *draft) addressIsMember(node *facts.Node) bool {
-	for _, m := range p.SortedMembers {
-		if facts.Share(node.Addresses, m.PeerAddresses) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(p.SortedMembers, func(m *facts.HostedMember) bool { return facts.Share(node.Addresses, m.PeerAddresses) })
 }
 
 func (p *draft) judgeAdd(node *facts.Node, machine *facts.Machine, ambiguous bool) reason.Finding {
@@ -62,25 +58,15 @@ func (p *draft) judgeAdd(node *facts.Node, machine *facts.Machine, ambiguous boo
 	if node.Deleting {
 		return reason.Finding{Reason: reason.NodeDeleting, Subject: name}
 	}
-	if no := p.noStrayAlarm(nil); no.Reason != "" {
-		return no
-	}
-	if no := p.nodesAreMeantToJoin(name); no.Reason != "" {
-		return no
-	}
-	if no := nodeStays(node); no.Reason != "" {
-		return no
-	}
-	if no := p.hostCanJoin(node); no.Reason != "" {
-		return no
-	}
-	if no := podWaitsToJoin(node); no.Reason != "" {
-		return no
-	}
-	if no := p.formerGuardIsGone(name); no.Reason != "" {
-		return no
-	}
-	return p.membersBearAdd(name)
+	return cmp.Or(
+		p.noStrayAlarm(nil),
+		p.nodesAreMeantToJoin(name),
+		nodeStays(node),
+		p.hostCanJoin(node),
+		podWaitsToJoin(node),
+		p.formerGuardIsGone(name),
+		p.membersBearAdd(name),
+	)
 }
 
 // podWaitsToJoin: the etcd container runs and waits, not ready, until its peer URL is in the member list (rule R5.1).

@@ -81,12 +81,9 @@ func (p *draft) newAddress(m *facts.HostedMember) netip.Addr {
 
 // holderOf returns a member other than m that has an address in its peer URLs, or nil.
 func (p *draft) holderOf(address netip.Addr, m *facts.HostedMember) *facts.HostedMember {
-	for _, other := range p.SortedMembers {
-		if other != m && slices.Contains(other.PeerAddresses, address) {
-			return other
-		}
-	}
-	return nil
+	return facts.First(p.SortedMembers, func(other *facts.HostedMember) bool {
+		return other != m && slices.Contains(other.PeerAddresses, address)
+	})
 }
 
 // waitsInCircle reports whether members wait for each other's addresses, as after a swap, so that none can go first.
@@ -120,12 +117,9 @@ func (p *draft) warnOfStaleEndpoints() {
 			moved = append(moved, string(node.Name))
 		}
 	}
-	kept := 0
-	for _, address := range p.Endpoints {
-		if slices.ContainsFunc(p.SortedNodes, func(n *facts.Node) bool { return slices.Contains(n.Addresses, address) }) {
-			kept++
-		}
-	}
+	kept := facts.Count(p.Endpoints, func(address netip.Addr) bool {
+		return slices.ContainsFunc(p.SortedNodes, func(n *facts.Node) bool { return slices.Contains(n.Addresses, address) })
+	})
 	if p.MemberList.Holds() || !p.NodeList.Holds() || kept >= facts.Quorum(len(p.Endpoints)) ||
 		kept+len(moved) != len(p.Endpoints) {
 		return

@@ -1,8 +1,7 @@
 package membership
 
 import (
-	"slices"
-
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
@@ -20,9 +19,5 @@ func (d *Decision) Busy() reason.Finding {
 		return d.Finding
 	}
 	// A node that gets no member takes none away.
-	i := slices.IndexFunc(d.Refused, func(r Refusal) bool { return r.Action != AddLearner && !Rests(r.Reason) })
-	if i < 0 {
-		return reason.Finding{}
-	}
-	return d.Refused[i].Finding
+	return facts.First(d.Refused, func(r Refusal) bool { return r.Action != AddLearner && !Rests(r.Reason) }).Finding
 }

@@ -1,6 +1,7 @@
 package membership
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -38,10 +39,7 @@ func Cause(v *facts.View, node *facts.Node) reason.Finding {
 	if machine, _ := v.MachineOfNode(node); machine != nil && machine.Deleting {
 		return reason.Finding{}
 	}
-	why, known := causes[code]
-	if !known {
-		why = reason.EtcdDoesNotStart
-	}
+	why := cmp.Or(causes[code], reason.EtcdDoesNotStart)
 	return reason.Finding{Reason: why, Subject: string(node.Name), Other: node.Etcd.CauseMessage}
 }
 

@@ -55,12 +55,7 @@ func ofAnotherCluster(m *facts.HostedMember, own uint64) reason.Finding {
 // surplusNodes objects to more control-plane Nodes than a replacement explains: the desired number and one more. Nodes that
 // are lost or being deleted do not count (rule R5.1).
 func (p *draft) surplusNodes() reason.Finding {
-	staying := 0
-	for _, node := range p.SortedNodes {
-		if node.ControlPlane && !node.Lost() && !node.Deleting {
-			staying++
-		}
-	}
+	staying := facts.Count(p.SortedNodes, func(node *facts.Node) bool { return node.ControlPlane && !node.Lost() && !node.Deleting })
 	if staying <= p.Desired.Replicas+1 {
 		return reason.Finding{}
 	}

@@ -67,10 +67,8 @@ func failureDomain(machine *facts.Machine) string {
 	}
 	name := string(machine.Name)
 	suffix := name[strings.LastIndexByte(name, '-')+1:]
-	for _, c := range suffix {
-		if c < '0' || c > '9' {
-			return ""
-		}
+	if strings.Trim(suffix, "0123456789") != "" {
+		return ""
 	}
 	return suffix
 }

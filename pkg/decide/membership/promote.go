@@ -79,12 +79,7 @@ func (p *draft) votersBearPromotion(m *facts.HostedMember) reason.Finding {
 }
 
 func (p *draft) firstUnhealthyVoter() *facts.HostedMember {
-	for _, m := range p.SortedMembers {
-		if !m.Learner && !m.IsHealthy() {
-			return m
-		}
-	}
-	return nil
+	return facts.First(p.SortedMembers, func(m *facts.HostedMember) bool { return !m.Learner && !m.IsHealthy() })
 }
 
 // learnerMachineStays: with a functional Machine API, the Machine stays and its hook holds (invariant I9).

@@ -97,11 +97,7 @@ func (p *draft) apiServerIsGoing(name facts.NodeName) bool {
 }
 
 func (p *draft) remainingVotersIn(servers []netip.Addr, subject *facts.HostedMember) int {
-	known := 0
-	for _, m := range p.SortedMembers {
-		if m != subject && !m.Learner && facts.Share(servers, m.PeerAddresses) {
-			known++
-		}
-	}
-	return known
+	return facts.Count(p.SortedMembers, func(m *facts.HostedMember) bool {
+		return m != subject && !m.Learner && facts.Share(servers, m.PeerAddresses)
+	})
 }

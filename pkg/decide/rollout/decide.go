@@ -252,13 +252,9 @@ func (p *draft) stable() facts.Fact {
 	if p.LatestRevision <= 0 || len(p.nodes) == 0 {
 		return facts.Unknown
 	}
-	for i := range p.nodes {
-		n := &p.nodes[i]
-		if !p.statusIsCurrent(n) && !p.lostForGood(n) {
-			return facts.False
-		}
-	}
-	return facts.True
+	return facts.Known(!slices.ContainsFunc(p.nodes, func(n revisionNode) bool {
+		return !p.statusIsCurrent(&n) && !p.lostForGood(&n)
+	}))
 }
 
 // statusIsCurrent: the node status says that the node runs the latest revision and takes no other.
