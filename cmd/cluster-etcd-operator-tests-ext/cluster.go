@@ -17,6 +17,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 const (
@@ -117,9 +118,7 @@ func (c *cluster) readyPods(ctx context.Context, app string) ([]corev1.Pod, erro
 		return nil, err
 	}
 	return slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool {
-		return pod.DeletionTimestamp != nil || !slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-			return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-		})
+		return pod.DeletionTimestamp != nil || !observe.PodReady(&pod).Holds()
 	}), nil
 }
 

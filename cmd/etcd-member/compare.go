@@ -38,7 +38,7 @@ func compareCommand() *cobra.Command {
 
 // compareLater starts that command. It lives no longer than the calling thread, which must be the one that becomes etcd.
 func compareLater(c start.Config, endpoint string) error {
-	child := exec.Command("/proc/self/exe", "compare", endpoint, fmt.Sprint("--pid=", os.Getpid()),
+	child := exec.Command(running, "compare", endpoint, fmt.Sprint("--pid=", os.Getpid()),
 		"--data-dir="+c.DataDirectory, "--cert="+c.TLS.Certificate, "--key="+c.TLS.Key, "--cacert="+c.TLS.Authorities)
 	child.Args[0], child.Stderr = "etcd-member", os.Stderr
 	child.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"log/slog"
 	"os"
 
@@ -16,18 +15,17 @@ const (
 	manifests = "/etc/kubernetes/manifests"
 	// hostPrograms is /usr/local/bin of the host.
 	hostPrograms = "/host/bin"
+	// running is the binary of this process, also after an installer has replaced its file.
+	running = "/proc/self/exe"
 )
 
 func installCommand() *cobra.Command {
-	c := install.Config{Input: "/input", Resources: resources, Manifests: manifests}
+	c := install.Config{Input: "/input", Resources: resources, Manifests: manifests, Program: running}
 	command := withReason(&cobra.Command{
 		Use:   "install",
 		Short: "Install a revision of the etcd pod and the shared files on this host",
 		Args:  cobra.NoArgs,
-		RunE: func(command *cobra.Command, _ []string) (err error) {
-			if c.Program, err = os.Executable(); err != nil {
-				return fmt.Errorf("find this binary: %w", err)
-			}
+		RunE: func(command *cobra.Command, _ []string) error {
 			if err := install.Run(command.Context(), c); err != nil || c.SkipProgram {
 				return err
 			}
@@ -53,11 +51,7 @@ func installBinaryCommand() *cobra.Command {
 		Short: "Install only this binary and its scripts on this host",
 		Args:  cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {
-			self, err := os.Executable()
-			if err != nil {
-				return fmt.Errorf("find this binary: %w", err)
-			}
-			if err := install.Binary(command.Context(), resources, self); err != nil {
+			if err := install.Binary(command.Context(), resources, running); err != nil {
 				return err
 			}
 			installScripts(command.Context())

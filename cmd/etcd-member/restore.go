@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -75,9 +76,7 @@ func restoring(c *restore.Config, command *cobra.Command) *cobra.Command {
 		if err := findCertificate(&c.TLS); err != nil {
 			return err
 		}
-		if c.Node == "" {
-			c.Node = nodeOf(c.TLS)
-		}
+		c.Node = cmp.Or(c.Node, nodeOf(c.TLS))
 		// It goes on if the connection to the host is lost, and nobody reads what it says.
 		signal.Ignore(syscall.SIGHUP, syscall.SIGPIPE)
 		for _, folder := range arguments {

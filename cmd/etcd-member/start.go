@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"os"
 	"os/exec"
 	"runtime"
@@ -13,6 +14,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/install"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/try"
 )
@@ -47,10 +49,18 @@ func startCommand() *cobra.Command {
 				if err := start.RaisePriority(); err != nil {
 					fmt.Fprintln(c.Log, err)
 				}
-				noteStarted(command.Context(), c.HostFolder)
+				// This record and that of OnHold tell the command of container etcd that this build needs no fallback (rule
+				// R13.11). etcd starts without them too.
+				if err := install.NoteStarted(command.Context(), c.HostFolder, running); err != nil {
+					slog.Warn("cannot record that this build has started etcd", "error", err)
+				}
 				return become(program, etcd, environment)
 			}
-			c.OnHold = func() { noteHeld(c.HostFolder) }
+			c.OnHold = func() {
+				if err := install.NoteHeld(c.HostFolder); err != nil {
+					slog.Warn("the next start may use the previous build", "error", err)
+				}
+			}
 			err = start.Run(command.Context(), c)
 			if command.Context().Err() != nil {
 				c.OnHold()

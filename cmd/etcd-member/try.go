@@ -30,11 +30,7 @@ func tryCommand() *cobra.Command {
 				slog.Info("the host has this build already")
 				return nil
 			}
-			self, err := os.Executable()
-			if err != nil {
-				return fmt.Errorf("find this binary: %w", err)
-			}
-			return try.Build(command.Context(), c, self, manifest, func(arguments []string) error {
+			return try.Build(command.Context(), c, running, manifest, func(arguments []string) error {
 				return accepts(command.Root(), arguments)
 			})
 		},

@@ -212,3 +212,13 @@ func (b *Backup) checkOtherFiles() error {
 	}
 	return nil
 }
+
+// DescribeFile is Describe for the file at a path.
+func DescribeFile(path string) (File, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return File{}, err
+	}
+	defer file.Close()
+	return Describe(file)
+}

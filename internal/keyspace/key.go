@@ -1,6 +1,7 @@
 package keyspace
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 )
@@ -36,9 +37,7 @@ func Parse(key string) Key {
 	default:
 		k.Type, parts = first, parts[3:]
 	}
-	if name, ok := renamed[k.Type]; ok {
-		k.Type = name
-	}
+	k.Type = cmp.Or(renamed[k.Type], k.Type)
 	switch len(parts) {
 	case 1:
 		k.Name = parts[0]

@@ -2,6 +2,8 @@ package offsite
 
 import (
 	"archive/tar"
+	"bytes"
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
@@ -61,12 +63,11 @@ func mac(key string, message []byte) []byte {
 	return sum.Sum(nil)
 }
 
-func (s statement) sign(key string) ([]byte, error) {
-	signed, err := json.Marshal(s)
-	if err != nil {
-		return nil, err
-	}
-	return json.Marshal(envelope{Signed: signed, HMAC: mac(key, signed)})
+func (s statement) sign(key string) []byte {
+	// Strings, numbers and bytes always encode.
+	signed, _ := json.Marshal(s)
+	content, _ := json.Marshal(envelope{Signed: signed, HMAC: mac(key, signed)})
+	return content
 }
 
 // readStatement checks the signature unless keys is nil.
@@ -91,10 +92,6 @@ func readStatement(from io.Reader, format string, keys []string) (s statement, e
 
 // pack writes a copy. It uses one core, because etcd runs on the same host.
 func pack(to io.Writer, s statement, key string, recipients []age.Recipient) error {
-	signature, err := s.sign(key)
-	if err != nil {
-		return err
-	}
 	encrypted, err := age.Encrypt(to, recipients...)
 	if err != nil {
 		return err
@@ -104,29 +101,18 @@ func pack(to io.Writer, s statement, key string, recipients []age.Recipient) err
 		return err
 	}
 	archive, now := tar.NewWriter(compressed), time.Now()
-	begin := func(name string, size int64) error {
-		return archive.WriteHeader(&tar.Header{Name: name, Size: size, Mode: 0o600, ModTime: now})
-	}
-	if err := begin(SignatureFile, int64(len(signature))); err != nil {
-		return err
-	}
-	if _, err := archive.Write(signature); err != nil {
-		return err
-	}
-	for _, f := range s.Files {
-		if err := begin(f.Name, f.Bytes); err != nil {
+	signature := s.sign(key)
+	_, sum := digests(signature)
+	first := File{Name: SignatureFile, Bytes: int64(len(signature)), SHA256: sum, Content: bytes.NewReader(signature)}
+	for _, f := range append([]File{first}, s.Files...) {
+		if err := archive.WriteHeader(&tar.Header{Name: f.Name, Size: f.Bytes, Mode: 0o600, ModTime: now}); err != nil {
 			return err
 		}
 		if err := f.copy(archive, io.NewSectionReader(f.Content, 0, f.Bytes)); err != nil {
 			return err
 		}
 	}
-	for _, layer := range []io.Closer{archive, compressed, encrypted} {
-		if err := layer.Close(); err != nil {
-			return err
-		}
-	}
-	return nil
+	return cmp.Or(archive.Close(), compressed.Close(), encrypted.Close())
 }
 
 // copy returns an error if the content is not that of the file.

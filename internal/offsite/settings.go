@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"filippo.io/age"
@@ -132,10 +133,8 @@ func (s Settings) recipients() ([]age.Recipient, error) {
 // signingKeys returns the key that signs, followed by earlier ones that only verify.
 func (s Settings) signingKeys() ([]string, error) {
 	keys := strings.Split(s[SigningKey], "\n")
-	for _, key := range keys {
-		if len(key) < minSigningKey {
-			return nil, settingError{SigningKey, "must have at least 32 random characters on each line, as from `openssl rand -hex 32`"}
-		}
+	if slices.ContainsFunc(keys, func(key string) bool { return len(key) < minSigningKey }) {
+		return nil, settingError{SigningKey, "must have at least 32 random characters on each line, as from `openssl rand -hex 32`"}
 	}
 	return keys, nil
 }

@@ -1,6 +1,7 @@
 package offsite
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"crypto/md5"
@@ -38,12 +39,8 @@ type Backup struct {
 
 // Upload returns the copy of the backup's hour. Unless another host has left a receipt for that hour, it uploads the
 // backup, reads it back and leaves one.
-func (s *Store) Upload(ctx context.Context, b Backup) (Copy, error) {
-	made, err := s.upload(ctx, b)
-	return made, s.settings.redact(err)
-}
-
-func (s *Store) upload(ctx context.Context, b Backup) (Copy, error) {
+func (s *Store) Upload(ctx context.Context, b Backup) (_ Copy, err error) {
+	defer func() { err = s.settings.redact(err) }()
 	recipients, err := s.settings.recipients()
 	if err != nil {
 		return Copy{}, err
@@ -88,12 +85,14 @@ func (s *Store) put(ctx context.Context, key string, write func(io.Writer) error
 		}
 	}()
 	sum := sha256.New()
-	parts := &partWriter{buffer: make([]byte, 0, partBytes), send: func(number int, content []byte) (minio.ObjectPart, error) {
+	parts := &partWriter{send: func(number int, content []byte) (minio.ObjectPart, error) {
 		size += int64(len(content))
 		return s.putPart(ctx, key, id, number, content)
 	}}
-	if err = write(io.MultiWriter(parts, sum)); err == nil {
-		err = parts.flush()
+	// It cuts the stream into parts, since age writes far less than a part at a time.
+	buffered := bufio.NewWriterSize(parts, partBytes)
+	if err = write(io.MultiWriter(buffered, sum)); err == nil {
+		err = buffered.Flush()
 	}
 	if err != nil {
 		return 0, fmt.Errorf("upload to %s: %w", s.URL(), err)
@@ -158,36 +157,22 @@ func (s *Store) readBack(ctx context.Context, key string, want []byte) error {
 	return errAltered
 }
 
-// partWriter cuts a stream into parts.
+// partWriter sends each write as a part.
 type partWriter struct {
-	buffer []byte
-	send   func(number int, content []byte) (minio.ObjectPart, error)
-	done   []minio.CompletePart
+	send func(number int, content []byte) (minio.ObjectPart, error)
+	done []minio.CompletePart
 }
 
-func (w *partWriter) Write(p []byte) (written int, err error) {
-	for written < len(p) {
-		if len(w.buffer) == cap(w.buffer) {
-			if err := w.flush(); err != nil {
-				return written, err
-			}
-		}
-		n := min(len(p)-written, cap(w.buffer)-len(w.buffer))
-		w.buffer, written = append(w.buffer, p[written:written+n]...), written+n
-	}
-	return written, nil
-}
-
-func (w *partWriter) flush() error {
+func (w *partWriter) Write(p []byte) (int, error) {
 	if len(w.done) == maxParts {
-		return errors.New("the copy needs more than the 10,000 parts that S3 allows")
+		return 0, errors.New("the copy needs more than the 10,000 parts that S3 allows")
 	}
-	part, err := w.send(len(w.done)+1, w.buffer)
+	part, err := w.send(len(w.done)+1, p)
 	if err != nil {
-		return err
+		return 0, err
 	}
-	w.buffer, w.done = w.buffer[:0], append(w.done, minio.CompletePart{PartNumber: part.PartNumber, ETag: part.ETag})
-	return nil
+	w.done = append(w.done, minio.CompletePart{PartNumber: part.PartNumber, ETag: part.ETag})
+	return len(p), nil
 }
 
 // receiptKey depends only on the hour, so that hosts find each other's receipts without permission to list the bucket.
@@ -216,12 +201,9 @@ func (s *Store) receipt(ctx context.Context, hour time.Time, keys []string) (mad
 }
 
 func (s *Store) putReceipt(ctx context.Context, hour time.Time, receipt statement, key string) error {
-	content, err := receipt.sign(key)
-	if err != nil {
-		return err
-	}
+	content := receipt.sign(key)
 	weak, strong := digests(content)
-	err = createOnly(func(options minio.PutObjectOptions) error {
+	err := createOnly(func(options minio.PutObjectOptions) error {
 		_, err := s.client.PutObject(ctx, s.bucket, s.receiptKey(hour), bytes.NewReader(content), int64(len(content)), weak, strong, options)
 		return err
 	})

@@ -102,11 +102,11 @@ func newCluster(e Evidence, seen *observe.Observation) *cluster {
 func (c *cluster) newestTime() time.Time {
 	var newest time.Time
 	for _, l := range c.Logs {
-		newest = later(newest, l.To)
+		newest = Later(newest, l.To)
 	}
 	for i := range c.Nodes {
 		for _, k := range c.Nodes[i].Status.Conditions {
-			newest = later(newest, later(k.LastHeartbeatTime.Time, k.LastTransitionTime.Time))
+			newest = Later(newest, Later(k.LastHeartbeatTime.Time, k.LastTransitionTime.Time))
 		}
 	}
 	return newest
@@ -119,12 +119,8 @@ func (c *cluster) addMembers(probes []observe.Probe) {
 			// The pod has the member's name, also while its owner is unknown or ambiguous.
 			Owner: known.Owner, node: cmp.Or(string(known.NodeName), known.Name), unhealthy: known.CountsAs() == facts.Unhealthy,
 		}
-		if i := slices.IndexFunc(c.Members, func(row Member) bool { return row.ID == m.ID }); i >= 0 {
-			m.ClientURLs = c.Members[i].ClientURLs
-		}
-		if i := slices.IndexFunc(probes, func(p observe.Probe) bool { return p.Member == known.ID }); i >= 0 {
-			m.probe = probes[i]
-		}
+		m.ClientURLs = facts.First(c.Members, func(row Member) bool { return row.ID == m.ID }).ClientURLs
+		m.probe = facts.First(probes, func(p observe.Probe) bool { return p.Member == known.ID })
 		if m.probe.Served == facts.Unknown {
 			// No decision rests on the rows of a damaged file, but they are still worth a finding.
 			m.probe = c.Probe(m.Member)
@@ -189,12 +185,7 @@ func (c *cluster) hasMemberAt(endpoint string) bool {
 }
 
 func (c *cluster) memberWithID(id uint64) *member {
-	for _, m := range c.members {
-		if m.ID == id && id != 0 {
-			return m
-		}
-	}
-	return nil
+	return facts.First(c.members, func(m *member) bool { return m.ID == id && id != 0 })
 }
 
 // voters returns the voting members that are in one of the states, or all of them.
@@ -210,23 +201,15 @@ func (c *cluster) hostsVoter(node string) bool {
 
 // nameAt names an endpoint, also one that the member list lacks.
 func (c *cluster) nameAt(s *Status) string {
-	for _, m := range c.members {
-		if m.status == s {
-			return m.name
-		}
+	if m := facts.First(c.members, func(m *member) bool { return m.status == s }); m != nil {
+		return m.name
 	}
 	return cmp.Or(and(c.nodesAt(host(s.Endpoint))), s.Endpoint)
 }
 
 func (c *cluster) node(name string) *corev1.Node {
-	for _, nodes := range [][]corev1.Node{c.Nodes, c.OtherNodes} {
-		for i := range nodes {
-			if nodes[i].Name == name {
-				return &nodes[i]
-			}
-		}
-	}
-	return nil
+	named := func(n corev1.Node) bool { return n.Name == name }
+	return cmp.Or(facts.Find(c.Nodes, named), facts.Find(c.OtherNodes, named))
 }
 
 func (c *cluster) nodesAt(address string) []string {
@@ -270,7 +253,7 @@ func (c *cluster) etcdPods() []*corev1.Pod {
 
 // awaySince returns when a node or its etcd pod stopped being ready; zero if neither did, or if that is not recorded.
 func (c *cluster) awaySince(node string) time.Time {
-	if ready := nodeCondition(c.node(node), corev1.NodeReady); ready != nil && ready.Status != corev1.ConditionTrue {
+	if ready := c.notReady(node); ready != nil {
 		return ready.LastTransitionTime.Time
 	}
 	for _, pod := range c.etcdPods() {
@@ -295,7 +278,7 @@ func (c *cluster) plannedWork(node string) string {
 	if n != nil && n.Spec.Unschedulable && (c.Upgrading || n.Annotations["machineconfiguration.openshift.io/state"] == "Working") {
 		return "its node is being updated"
 	}
-	if ready := nodeCondition(n, corev1.NodeReady); c.Etcd == nil || ready != nil && ready.Status != corev1.ConditionTrue {
+	if c.Etcd == nil || c.notReady(node) != nil {
 		return ""
 	}
 	// A pod that never came back does not show how long it has been away.
@@ -331,15 +314,6 @@ func (c *cluster) changing() bool {
 	return slices.ContainsFunc(c.Nodes, func(n corev1.Node) bool { return c.plannedWork(n.Name) != "" })
 }
 
-func nodeCondition(n *corev1.Node, kind corev1.NodeConditionType) *corev1.NodeCondition {
-	for i := 0; n != nil && i < len(n.Status.Conditions); i++ {
-		if n.Status.Conditions[i].Type == kind {
-			return &n.Status.Conditions[i]
-		}
-	}
-	return nil
-}
-
 func addresses(n *corev1.Node) []string {
 	var all []string
 	for _, a := range n.Status.Addresses {
@@ -371,7 +345,16 @@ func names(members []*member) []string {
 	return all
 }
 
-func later(a, b time.Time) time.Time {
+// notReady returns the Ready condition of a Node, if it has one that is not True.
+func (c *cluster) notReady(node string) *corev1.NodeCondition {
+	conditions := cmp.Or(c.node(node), &corev1.Node{}).Status.Conditions
+	return facts.Find(conditions, func(k corev1.NodeCondition) bool {
+		return k.Type == corev1.NodeReady && k.Status != corev1.ConditionTrue
+	})
+}
+
+// Later returns the later of two times.
+func Later(a, b time.Time) time.Time {
 	if b.After(a) {
 		return b
 	}

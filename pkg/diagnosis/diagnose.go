@@ -162,3 +162,11 @@ func and(words []string) string {
 func words(separator string, parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), separator)
 }
+
+// ifAnyMember returns the finding, unless it concerns no member.
+func (f Finding) ifAnyMember() []Finding {
+	if len(f.Members) == 0 {
+		return nil
+	}
+	return []Finding{f}
+}

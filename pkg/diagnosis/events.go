@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 const (
@@ -90,12 +92,7 @@ func (c *cluster) tallies(logs []*Log, kind EventKind) []tally {
 		all = append(all, c.tally(l, kind))
 	}
 	for i := range all {
-		near := 0
-		for _, other := range all {
-			if 10*other.recent.Count > all[i].recent.Count {
-				near++
-			}
-		}
+		near := facts.Count(all, func(other tally) bool { return 10*other.recent.Count > all[i].recent.Count })
 		all[i].outlier = len(all) > 1 && near == 1
 	}
 	return all
@@ -163,7 +160,7 @@ func (c *cluster) timelines() []Timeline {
 			at = at.UTC()
 			i := slices.IndexFunc(all, func(t Timeline) bool { return t.Member == pod.Spec.NodeName })
 			if i < 0 {
-				i, all = len(all), append(all, Timeline{Member: pod.Spec.NodeName, From: at, To: later(at, c.At)})
+				i, all = len(all), append(all, Timeline{Member: pod.Spec.NodeName, From: at, To: Later(at, c.At)})
 			}
 			t := &all[i]
 			if slices.ContainsFunc(t.Events, func(b Bucket) bool { return b.Kind == Restart && !b.Last.Before(at.Add(-time.Minute)) }) {
@@ -171,7 +168,7 @@ func (c *cluster) timelines() []Timeline {
 			}
 			t.Events = append(t.Events, Bucket{Kind: Restart, First: at, Last: at, Count: 1})
 			slices.SortStableFunc(t.Events, func(a, b Bucket) int { return a.First.Compare(b.First) })
-			if t.To = later(t.To, at); at.Before(t.From) {
+			if t.To = Later(t.To, at); at.Before(t.From) {
 				t.From = at
 			}
 		}

@@ -53,9 +53,6 @@ func noLeader(c *cluster) []Finding {
 			f.Evidence = append(f.Evidence, c.cite(SourceStatus, "%s: no leader in term %d", m.name, m.status.Term))
 		}
 	}
-	if len(f.Members) == 0 {
-		return nil
-	}
 	f.Message = and(f.Members) + " had no leader for a moment while the data was collected"
-	return []Finding{f}
+	return f.ifAnyMember()
 }

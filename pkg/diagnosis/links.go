@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
@@ -50,9 +48,8 @@ func (c *cluster) makeView() {
 // merely does not answer shows nothing: etcdctl may have run at the other end. And while the operator probes the link,
 // neither does one that works, since connections that are open can outlast a new firewall rule.
 func (c *cluster) contradicts(m, peer *member) string {
-	ready := nodeCondition(c.node(m.node), corev1.NodeReady)
 	switch {
-	case m.state == fails && m.status == nil && (c.crashLoops(m.node) || ready != nil && ready.Status != corev1.ConditionTrue):
+	case m.state == fails && m.status == nil && (c.crashLoops(m.node) || c.notReady(m.node) != nil):
 		return m.name + " is down"
 	case c.LinksStale && m.state == answers && m.status != nil && m.status.Leader == peer.ID:
 		return "the operator no longer updates it, and " + m.name + " follows " + peer.name + " as its leader"

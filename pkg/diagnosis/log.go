@@ -92,9 +92,7 @@ func (b Bucket) merge(other Bucket) Bucket {
 	if other.First.Before(b.First) {
 		b.First = other.First
 	}
-	if other.Last.After(b.Last) {
-		b.Last = other.Last
-	}
+	b.Last = Later(b.Last, other.Last)
 	b.Count, b.Worst = b.Count+other.Count, max(b.Worst, other.Worst)
 	return b
 }

@@ -9,8 +9,6 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 )
@@ -225,7 +223,7 @@ func membersDown(c *cluster) []Finding {
 		if m.status != nil && m.status.Leader == 0 {
 			f.Message = "member " + m.name + " is cut off from the others: it runs, but has no leader"
 			f.Remedy = "do not drain or restart another control-plane node. Check the network to port 2380, and " + logsOf(m.node, "etcd")
-		} else if ready := nodeCondition(c.node(m.node), corev1.NodeReady); ready != nil && ready.Status != corev1.ConditionTrue {
+		} else if c.notReady(m.node) != nil {
 			f.Message += ", and its Node is NotReady"
 		} else if c.crashLoops(m.node) {
 			f.Message += ", and its container keeps crashing"
@@ -275,11 +273,8 @@ func revisionsDiffer(c *cluster) []Finding {
 			f.Members = append(f.Members, m.name)
 		}
 	}
-	if len(f.Members) == 0 {
-		return nil
-	}
 	f.Message = "the data of " + and(f.Members) + " probably differs: the members' revisions do not match their applied index"
-	return []Finding{f}
+	return f.ifAnyMember()
 }
 
 func slowAnswers(c *cluster) []Finding {
@@ -294,11 +289,8 @@ func slowAnswers(c *cluster) []Finding {
 			}
 		}
 	}
-	if len(f.Members) == 0 {
-		return nil
-	}
 	f.Message = "the health check of " + and(f.Members) + " took a second or more"
-	return []Finding{f}
+	return f.ifAnyMember()
 }
 
 func memberCount(c *cluster) []Finding {

@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -20,15 +21,7 @@ const (
 
 // String returns the verdict as the first line of a report has it.
 func (v Verdict) String() string {
-	switch v {
-	case Healthy:
-		return "HEALTHY"
-	case AtRisk:
-		return "AT RISK"
-	case Down:
-		return "DOWN"
-	}
-	return "CANNOT TELL"
+	return cmp.Or(map[Verdict]string{Healthy: "HEALTHY", AtRisk: "AT RISK", Down: "DOWN"}[v], "CANNOT TELL")
 }
 
 // Severity says what a finding means for the verdict.

@@ -76,15 +76,12 @@ func databaseSize(c *cluster) []Finding {
 			}
 		}
 	}
-	if fullest == 0 {
-		return nil
-	}
 	f.Remedy += c.caution()
 	if fullest >= fullCritical {
 		f.Severity = Critical
 	}
 	f.Message = fmt.Sprintf("the database of %s has reached %.0f%% of its quota, at which etcd stops accepting writes", and(f.Members), fullest)
-	return []Finding{f}
+	return f.ifAnyMember()
 }
 
 // fragmentation is routine, and only a risk once the file has half its quota.
@@ -98,10 +95,7 @@ func fragmentation(c *cluster) []Finding {
 			}
 		}
 	}
-	if len(f.Members) == 0 {
-		return nil
-	}
 	f.Remedy += c.caution()
 	f.Message = fmt.Sprintf("the database of %s is fragmented: %d%% or more of it is free space", and(f.Members), facts.FragmentedPercent)
-	return []Finding{f}
+	return f.ifAnyMember()
 }

@@ -37,12 +37,7 @@ func (c *etcdConn) Activity(ctx context.Context) (Activity, error) {
 	if err != nil {
 		return Activity{}, err
 	}
-	var activity Activity
-	err = Get(ctx, c.url+"/metrics", config, func(metrics io.Reader) (err error) {
-		activity, err = readActivity(metrics)
-		return err
-	})
-	return activity, err
+	return GetAs(ctx, c.url+"/metrics", config, readActivity)
 }
 
 var longCalls = []string{"Snapshot", "HashKV", "Defragment"}

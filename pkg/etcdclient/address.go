@@ -14,9 +14,6 @@ type Updater interface {
 }
 
 func update(ctx context.Context, conn Conn, id facts.MemberID, peerURL string) error {
-	if l, kept := conn.(*link); kept {
-		conn = l.Conn
-	}
 	updater, ok := conn.(Updater)
 	if !ok {
 		return fmt.Errorf("%T: %w", conn, errors.ErrUnsupported)
@@ -27,11 +24,8 @@ func update(ctx context.Context, conn Conn, id facts.MemberID, peerURL string) e
 // UpdatePeerURL gives a member another peer URL (rule R5.5). It may be asked of that member itself, which stays in the
 // cluster. Errors, besides those of all changes: ErrAlreadyExists, ErrMemberNotFound.
 func (c *Client) UpdatePeerURL(ctx context.Context, change Change, member facts.MemberID, url string) error {
-	err := c.change(ctx, change, 0, func(ctx context.Context, conn Conn) error { return update(ctx, conn, member, url) })
-	if err != nil {
-		return fmt.Errorf("update the peer URL of member %s to %s: %w", member, url, err)
-	}
-	return nil
+	what := fmt.Sprintf("update the peer URL of member %s to %s", member, url)
+	return c.change(ctx, what, change, 0, func(ctx context.Context, conn Conn) error { return update(ctx, conn, member, url) })
 }
 
 // UpdatePeerURLAt does the same through whoever answers at a client URL. It is for a host that can reach its member

@@ -33,9 +33,6 @@ func (c *Client) attend(ctx context.Context, expected Header, m *Member, begun f
 	if !m.Started() {
 		return ErrUnstarted
 	}
-	if err := checkURLs(m.ClientURLs); err != nil {
-		return explained{ErrNoAnswer, err}
-	}
 	l, err := c.pool.acquire(m.ClientURLs)
 	if err != nil {
 		return err

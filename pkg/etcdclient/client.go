@@ -181,16 +181,28 @@ func (c *Client) leave() { <-c.slots }
 
 // call runs one call on the connection to a member with these client URLs. Its errors are etcd's, or this package's.
 func (c *Client) call(ctx context.Context, urls []string, run func(context.Context, Conn) error) error {
-	if err := checkURLs(urls); err != nil {
-		return explained{ErrNoAnswer, err}
-	}
 	l, err := c.pool.acquire(urls)
 	if err != nil {
 		return err
 	}
-	err = run(ctx, l)
+	err = run(ctx, l.Conn)
 	c.pool.release(l, err != nil && isSilence(err))
 	return err
+}
+
+// callAt is call for one endpoint. Its error begins with what.
+func (c *Client) callAt(ctx context.Context, endpoint, what string, run func(context.Context, Conn) error) error {
+	if err := c.call(ctx, []string{endpoint}, run); err != nil {
+		return fmt.Errorf("%s: %w", what, err)
+	}
+	return nil
+}
+
+// writeAt is callAt within WriteTimeout.
+func (c *Client) writeAt(ctx context.Context, endpoint, what string, run func(context.Context, Conn) error) error {
+	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
+	defer cancel()
+	return c.callAt(ctx, endpoint, what, run)
 }
 
 // checkURLs refuses what is not a TLS endpoint on the network. Client URLs are what a member published, and etcd's

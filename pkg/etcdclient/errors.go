@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // What reading from etcd can end in, apart from success.
@@ -128,11 +130,7 @@ func CannotServe(err error) int {
 	said := 0
 	switch err := err.(type) {
 	case failures:
-		for _, of := range err {
-			if errors.Is(of, ErrCannotServe) {
-				said++
-			}
-		}
+		said = facts.Count(err, func(of error) bool { return errors.Is(of, ErrCannotServe) })
 	case interface{ Unwrap() error }:
 		said = CannotServe(err.Unwrap())
 	case interface{ Unwrap() []error }:
@@ -165,7 +163,7 @@ func explain(err error, table []meaning, otherwise error) error {
 
 // explainRead gives an error of a read its meaning. What this package made itself has one already.
 func explainRead(err error) error {
-	if err == nil || isOurs(err) {
+	if errors.Is(err, ErrOtherMember) || errors.Is(err, ErrClosed) || errors.Is(err, ErrNoAnswer) {
 		return err
 	}
 	return explain(err, ofReads, ErrNoAnswer)
@@ -173,10 +171,6 @@ func explainRead(err error) error {
 
 // explainWrite gives an error of a change that was sent its meaning.
 func explainWrite(err error) error { return explain(err, ofWrites, ErrOutcomeUnknown) }
-
-func isOurs(err error) bool {
-	return errors.Is(err, ErrOtherMember) || errors.Is(err, ErrClosed) || errors.Is(err, ErrNoAnswer)
-}
 
 // isSilence reports whether an error leaves it open whether there is anybody at the other end: etcd did not answer, and
 // it was not the caller who gave up.

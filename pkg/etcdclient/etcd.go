@@ -341,11 +341,8 @@ func (c *etcdConn) Attend(ctx context.Context, begun func(Header)) error {
 }
 
 func (c *etcdConn) Broken() bool {
-	switch c.client.ActiveConnection().GetState() {
-	case connectivity.TransientFailure, connectivity.Shutdown:
-		return true
-	}
-	return false
+	state := c.client.ActiveConnection().GetState()
+	return state == connectivity.TransientFailure || state == connectivity.Shutdown
 }
 
 func (c *etcdConn) Close() error { return c.client.Close() }

@@ -50,3 +50,12 @@ func GetJSON(ctx context.Context, url string, config *tls.Config, into any) erro
 	const limit = 16 << 20
 	return Get(ctx, url, config, func(answer io.Reader) error { return json.NewDecoder(io.LimitReader(answer, limit)).Decode(into) })
 }
+
+// GetAs is Get for an answer that parse turns into a value.
+func GetAs[T any](ctx context.Context, url string, config *tls.Config, parse func(io.Reader) (T, error)) (parsed T, err error) {
+	err = Get(ctx, url, config, func(answer io.Reader) (err error) {
+		parsed, err = parse(answer)
+		return err
+	})
+	return parsed, err
+}

@@ -27,12 +27,7 @@ type MemberList struct {
 
 // Find returns the member with an id, or nil.
 func (l *MemberList) Find(id facts.MemberID) *Member {
-	for i := range l.Members {
-		if l.Members[i].ID == id {
-			return &l.Members[i]
-		}
-	}
-	return nil
+	return facts.Find(l.Members, func(m Member) bool { return m.ID == id })
 }
 
 // Judged returns what identifies the member set of this list.

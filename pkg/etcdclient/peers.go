@@ -38,12 +38,8 @@ type PeerCounts struct {
 }
 
 // Peers reads the metrics of the member at a client URL.
-func Peers(ctx context.Context, url string, config *tls.Config) (peers map[facts.MemberID]PeerCounts, err error) {
-	err = Get(ctx, url+"/metrics", config, func(metrics io.Reader) (err error) {
-		peers, err = readPeers(metrics)
-		return err
-	})
-	return peers, err
+func Peers(ctx context.Context, url string, config *tls.Config) (map[facts.MemberID]PeerCounts, error) {
+	return GetAs(ctx, url+"/metrics", config, readPeers)
 }
 
 // readPeers parses only the lines that it needs, of some thousands. A peer that was never active may have none.

@@ -39,6 +39,9 @@ func keyOf(urls []string) string {
 // to have failed is replaced instead of waiting until it tries again by itself, so that each call judges the endpoint
 // as it is now.
 func (p *pool) acquire(urls []string) (*link, error) {
+	if err := checkURLs(urls); err != nil {
+		return nil, explained{ErrNoAnswer, err}
+	}
 	key := keyOf(urls)
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -87,11 +90,9 @@ func (p *pool) keep(wanted map[string]bool) {
 
 func (p *pool) close() {
 	p.mu.Lock()
-	defer p.mu.Unlock()
 	p.closed = true
-	for _, l := range p.open {
-		p.retire(l)
-	}
+	p.mu.Unlock()
+	p.keep(nil)
 }
 
 // retire is called with the lock held.

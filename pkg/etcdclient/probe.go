@@ -55,24 +55,20 @@ func (c *Client) Status(ctx context.Context, endpoint string) (header Header, st
 
 // Count returns how many keys whoever answers at a client URL had at a revision. It fails if the member has not come so far.
 func (c *Client) Count(ctx context.Context, endpoint string, revision int64) (count int64, err error) {
-	err = c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) (err error) {
+	what := fmt.Sprintf("count the keys at revision %d", revision)
+	err = c.callAt(ctx, endpoint, what, func(ctx context.Context, conn Conn) (err error) {
 		count, err = conn.Count(ctx, revision)
 		return err
 	})
-	if err != nil {
-		return 0, fmt.Errorf("count the keys at revision %d: %w", revision, err)
-	}
-	return count, nil
+	return count, err
 }
 
 // Snapshot writes the database of whoever answers at a client URL, and then its SHA-256. While it lasts, the member cannot
 // use the space of what is deleted. So give ctx a deadline: the member keeps it too, even if this process hangs.
 func (c *Client) Snapshot(ctx context.Context, endpoint string, to io.Writer) error {
-	err := c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error { return conn.Snapshot(ctx, to) })
-	if err != nil {
-		return fmt.Errorf("read the database of %s: %w", endpoint, err)
-	}
-	return nil
+	return c.callAt(ctx, endpoint, "read the database of "+endpoint, func(ctx context.Context, conn Conn) error {
+		return conn.Snapshot(ctx, to)
+	})
 }
 
 // Probe asks every member of list through its own endpoint, all at the same time, each for at most ProbeTimeout. It

@@ -14,9 +14,7 @@ const replacedKey = "etcd.openshift.io/replaced-clusters"
 // Replaced returns the ids of the clusters whose place this one has taken (rule R17.1), from the first of endpoints that reports
 // them. Errors: those of MemberList.
 func (c *Client) Replaced(ctx context.Context, endpoints []string) ([]uint64, error) {
-	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
-	defer cancel()
-	text, err := firstAnswer(ctx, c, oneEach(endpoints), func(ctx context.Context, conn Conn) (string, error) { return conn.Get(ctx, replacedKey) })
+	text, err := c.get(ctx, endpoints, replacedKey)
 	if err != nil {
 		return nil, fmt.Errorf("read the list of replaced clusters: %w", err)
 	}
@@ -33,12 +31,7 @@ func (c *Client) Replaced(ctx context.Context, endpoints []string) ([]uint64, er
 
 // Disarm ends all alarms of the cluster that answers at an endpoint. Errors: those of MemberList.
 func (c *Client) Disarm(ctx context.Context, endpoint string) error {
-	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
-	defer cancel()
-	if err := c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error { return conn.Disarm(ctx, Alarm{}) }); err != nil {
-		return fmt.Errorf("disarm alarms: %w", err)
-	}
-	return nil
+	return c.writeAt(ctx, endpoint, "disarm alarms", func(ctx context.Context, conn Conn) error { return conn.Disarm(ctx, Alarm{}) })
 }
 
 // AddReplaced adds ids to those of Replaced. The cluster has one member, and nobody else writes to it.
@@ -53,13 +46,7 @@ func (c *Client) AddReplaced(ctx context.Context, endpoint string, ids []uint64)
 	for _, id := range slices.Compact(all) {
 		words = append(words, strconv.FormatUint(id, 16))
 	}
-	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
-	defer cancel()
-	err = c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error {
+	return c.writeAt(ctx, endpoint, "write the list of replaced clusters", func(ctx context.Context, conn Conn) error {
 		return conn.Put(ctx, replacedKey, strings.Join(words, " "))
 	})
-	if err != nil {
-		return fmt.Errorf("write the list of replaced clusters: %w", err)
-	}
-	return nil
 }

@@ -38,9 +38,7 @@ type restoreRecord struct {
 
 // RecordRestore stores r in the restored cluster that answers at endpoint, replacing the record of an earlier restore.
 func (c *Client) RecordRestore(ctx context.Context, endpoint string, r Restore) error {
-	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
-	defer cancel()
-	err := c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error {
+	return c.writeAt(ctx, endpoint, "write the restore record", func(ctx context.Context, conn Conn) error {
 		header, _, err := conn.Status(ctx)
 		if err != nil {
 			return err
@@ -53,20 +51,12 @@ func (c *Client) RecordRestore(ctx context.Context, endpoint string, r Restore) 
 		}
 		return conn.Put(ctx, restoreKey, string(text))
 	})
-	if err != nil {
-		return fmt.Errorf("write the restore record: %w", err)
-	}
-	return nil
 }
 
 // RestoreOf returns the restore that created the cluster with this ID, from the first of endpoints that answers, or nil
 // if none is recorded. Errors: ErrRestoreRecord, and those of MemberList.
 func (c *Client) RestoreOf(ctx context.Context, endpoints []string, cluster uint64) (*Restore, error) {
-	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
-	defer cancel()
-	text, err := firstAnswer(ctx, c, oneEach(endpoints), func(ctx context.Context, conn Conn) (string, error) {
-		return conn.Get(ctx, restoreKey)
-	})
+	text, err := c.get(ctx, endpoints, restoreKey)
 	if err != nil {
 		return nil, fmt.Errorf("read the restore record: %w", err)
 	}

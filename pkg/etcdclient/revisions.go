@@ -1,9 +1,9 @@
 package etcdclient
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
@@ -14,10 +14,7 @@ const keysPerPage = 2000
 // EachKey visits every key that one member has at one moment, with the revision of its last change. It needs no quorum.
 // Only a real etcd can answer it.
 func (c *Client) EachKey(ctx context.Context, endpoint string, visit func(key string, revision int64)) error {
-	err := c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error {
-		if pooled, ok := conn.(*link); ok {
-			conn = pooled.Conn
-		}
+	return c.callAt(ctx, endpoint, "list the keys of "+endpoint, func(ctx context.Context, conn Conn) error {
 		member, ok := conn.(*etcdConn)
 		if !ok {
 			return errors.ErrUnsupported
@@ -29,9 +26,7 @@ func (c *Client) EachKey(ctx context.Context, endpoint string, visit func(key st
 			if err != nil {
 				return err
 			}
-			if revision == 0 {
-				revision = page.Header.Revision
-			}
+			revision = cmp.Or(revision, page.Header.Revision)
 			for _, kv := range page.Kvs {
 				visit(string(kv.Key), kv.ModRevision)
 				from = string(kv.Key) + "\x00"
@@ -41,8 +36,4 @@ func (c *Client) EachKey(ctx context.Context, endpoint string, visit func(key st
 			}
 		}
 	})
-	if err != nil {
-		return fmt.Errorf("list the keys of %s: %w", endpoint, err)
-	}
-	return nil
 }

@@ -9,24 +9,15 @@ import (
 
 // LiftNoSpace ends alarm NOSPACE of a member, and no other alarm. Errors: those of MemberList.
 func (c *Client) LiftNoSpace(ctx context.Context, endpoint string, member facts.MemberID) error {
-	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
-	defer cancel()
-	err := c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error {
+	return c.writeAt(ctx, endpoint, "disarm the NOSPACE alarm of member "+member.String(), func(ctx context.Context, conn Conn) error {
 		return conn.Disarm(ctx, Alarm{Member: member, Kind: AlarmNoSpace})
 	})
-	if err != nil {
-		return fmt.Errorf("disarm the NOSPACE alarm of member %s: %w", member, err)
-	}
-	return nil
 }
 
 // Compact forgets what was before a revision. It may take as long as ctx. Errors: those of MemberList.
 func (c *Client) Compact(ctx context.Context, endpoint string, revision int64) error {
-	err := c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error { return conn.Compact(ctx, revision) })
-	if err != nil {
-		return fmt.Errorf("compact up to revision %d: %w", revision, err)
-	}
-	return nil
+	what := fmt.Sprintf("compact up to revision %d", revision)
+	return c.callAt(ctx, endpoint, what, func(ctx context.Context, conn Conn) error { return conn.Compact(ctx, revision) })
 }
 
 // OutOfSpace returns the ids that have alarm NOSPACE. An alarm outlives its member, and etcd refuses writes while there is any.

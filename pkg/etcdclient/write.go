@@ -31,51 +31,38 @@ func (c *Client) AddLearner(ctx context.Context, change Change, peerURLs []strin
 		return 0, fmt.Errorf("add learner: %w", explained{ErrRefused, err})
 	}
 	var added facts.MemberID
-	err := c.change(ctx, change, 0, func(ctx context.Context, conn Conn) error {
-		id, err := conn.AddLearner(ctx, peerURLs)
-		added = id
+	err := c.change(ctx, fmt.Sprintf("add learner %q", peerURLs), change, 0, func(ctx context.Context, conn Conn) (err error) {
+		added, err = conn.AddLearner(ctx, peerURLs)
 		return err
 	})
-	if err != nil {
-		return 0, fmt.Errorf("add learner %q: %w", peerURLs, err)
-	}
-	return added, nil
+	return added, err
 }
 
 // Promote gives a learner its vote. Errors, besides those of all changes: ErrNotInSync, ErrNotLearner, ErrQuorumAtRisk,
 // ErrMemberNotFound.
 func (c *Client) Promote(ctx context.Context, change Change, learner facts.MemberID) error {
-	err := c.change(ctx, change, learner, func(ctx context.Context, conn Conn) error { return conn.Promote(ctx, learner) })
-	if err != nil {
-		return fmt.Errorf("promote member %s: %w", learner, err)
-	}
-	return nil
+	what := "promote member " + learner.String()
+	return c.change(ctx, what, change, learner, func(ctx context.Context, conn Conn) error { return conn.Promote(ctx, learner) })
 }
 
 // Remove removes a voter or learner. Errors, besides those of all changes: ErrQuorumAtRisk, ErrMemberNotFound.
 func (c *Client) Remove(ctx context.Context, change Change, member facts.MemberID) error {
-	err := c.change(ctx, change, member, func(ctx context.Context, conn Conn) error { return conn.Remove(ctx, member) })
-	if err != nil {
-		return fmt.Errorf("remove member %s: %w", member, err)
-	}
-	return nil
+	what := "remove member " + member.String()
+	return c.change(ctx, what, change, member, func(ctx context.Context, conn Conn) error { return conn.Remove(ctx, member) })
 }
 
 // MoveLeader moves leadership from change.Through, which must have it, to another voter (rule R6.7). Errors, besides
 // those of all changes: ErrNotLeader, ErrBadTransferee.
 func (c *Client) MoveLeader(ctx context.Context, change Change, to facts.MemberID) error {
-	err := c.change(ctx, change, to, func(ctx context.Context, conn Conn) error { return conn.MoveLeader(ctx, to) })
-	if err != nil {
-		return fmt.Errorf("move leadership from %s to %s: %w", change.Through, to, err)
-	}
-	return nil
+	what := fmt.Sprintf("move leadership from %s to %s", change.Through, to)
+	return c.change(ctx, what, change, to, func(ctx context.Context, conn Conn) error { return conn.MoveLeader(ctx, to) })
 }
 
 // Defragment has change.Through write its database anew, which takes as long as ctx allows: the member answers nothing meanwhile.
 // Errors, besides those of all changes: ErrDatabaseBeingRead. etcd would wait for the end of the copy then, and answer nothing until that.
 // A copy that begins later waits for etcd.
 func (c *Client) Defragment(ctx context.Context, change Change) error {
-	err := c.change(ctx, change, 0, func(short context.Context, conn Conn) error {
+	return c.change(ctx, "defragment member "+change.Through.String(), change, 0, func(short context.Context, conn Conn) error {
 		switch activity, err := conn.Activity(short); {
 		case err != nil:
 			return fmt.Errorf("check whether its database is being copied: %w", err)
@@ -84,17 +71,19 @@ func (c *Client) Defragment(ctx context.Context, change Change) error {
 		}
 		return conn.Defragment(ctx)
 	})
-	if err != nil {
-		return fmt.Errorf("defragment member %s: %w", change.Through, err)
-	}
-	return nil
 }
 
 // change keeps invariant I6, and of rule R6 that a change is not asked of its subject. The list comes from any endpoint
 // first, since that is where the address of change.Through is, and then once more through change.Through: it must be
 // the member it is taken for, be able to serve, and see the set that was judged; and the change follows on the same
 // connection.
-func (c *Client) change(ctx context.Context, change Change, subject facts.MemberID, write func(context.Context, Conn) error) error {
+func (c *Client) change(ctx context.Context, what string, change Change, subject facts.MemberID,
+	write func(context.Context, Conn) error) (err error) {
+	defer func() {
+		if err != nil {
+			err = fmt.Errorf("%s: %w", what, err)
+		}
+	}()
 	if change.Through == subject {
 		return fmt.Errorf("%w: member %s is the target, and was asked to make the change", ErrMisdirected, subject)
 	}

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
@@ -95,7 +97,7 @@ func (b *builder) facts() Facts {
 	if b.Objects.Etcd.Exists.Holds() {
 		// Without a state the operator works as if it were Managed.
 		f.ManagementState = Text(cmp.Or(b.Objects.Etcd.Value.Spec.ManagementState, operatorv1.Managed))
-		if c := operatorCondition(b.Objects.Etcd.Value.Status.Conditions, "EtcdBackupsCurrent"); c != nil {
+		if c := etcdCondition(&b.Objects, "EtcdBackupsCurrent"); c != nil {
 			f.Backups = Text(strings.ReplaceAll(c.Message, "\n", "; "))
 		}
 		var space []string
@@ -162,24 +164,18 @@ func (b *builder) machines() []Machine {
 }
 
 func (b *builder) machineTroubles(name facts.MachineName) []string {
-	for _, m := range b.Objects.ControlPlaneMachines() {
-		if m.Name == string(name) {
-			return observe.MachineTroubles(&m)
-		}
-	}
-	return nil
+	return observe.MachineTroubles(new(b.machineObject(name)))
+}
+
+func (b *builder) machineObject(name facts.MachineName) machinev1beta1.Machine {
+	return facts.First(b.Objects.ControlPlaneMachines(), func(m machinev1beta1.Machine) bool { return m.Name == string(name) })
 }
 
 // hookOwner is who owns the hook of a Machine that has the operator's name for it; empty where the operator does.
 func (b *builder) hookOwner(name facts.MachineName) Text {
-	for _, m := range b.Objects.ControlPlaneMachines() {
-		for _, h := range m.Spec.LifecycleHooks.PreDrain {
-			if m.Name == string(name) && h.Name == observe.HookName && h.Owner != observe.HookOwner {
-				return Text(h.Owner)
-			}
-		}
-	}
-	return ""
+	return Text(facts.First(b.machineObject(name).Spec.LifecycleHooks.PreDrain, func(h machinev1beta1.LifecycleHook) bool {
+		return h.Name == observe.HookName && h.Owner != observe.HookOwner
+	}).Owner)
 }
 
 // heldBy lists what keeps a deleting Machine, in the order in which the Machine API comes to it: pre-drain hooks, budgets,
@@ -227,12 +223,7 @@ func (b *builder) heldBy(m *facts.Machine, hookOwner Text) []string {
 }
 
 func (b *builder) guardOn(node facts.NodeName) *facts.Guard {
-	for _, g := range b.view.SortedGuards {
-		if g.Node == node {
-			return g
-		}
-	}
-	return nil
+	return facts.First(b.view.SortedGuards, func(g *facts.Guard) bool { return g.Node == node })
 }
 
 // guardReady is unknown for a node without a guard.
@@ -292,7 +283,7 @@ func (b *builder) guards() Guard {
 		}
 		g.Pods = append(g.Pods, GuardPod{Node: string(p.Node), Ready: b.guardReady(p.Node), OtherBudgets: others, Action: string(p.Action), Finding: b.finding(p.Finding)})
 	}
-	for _, name := range sortedKeys(selected) {
+	for _, name := range slices.Sorted(maps.Keys(selected)) {
 		g.Holds = append(g.Holds, Hold{Finding{string(reason.R7_2), guardHasTwoBudgets, "PodDisruptionBudget " + name + " selects the guards on " + strings.Join(selected[name], ", ") +
 			" besides etcd-guard-pdb, and the eviction API refuses a pod with more than one PodDisruptionBudget"}, "delete that PodDisruptionBudget, or make its selector exclude pods with label app=guard"})
 	}
@@ -316,7 +307,7 @@ func (b *builder) passing(g *Guard) Text {
 		return ""
 	case g.Absent && b.StockOperator:
 		lets = "there is no PodDisruptionBudget, so nothing limits drains"
-	case g.Absent && b.writes():
+	case g.Absent && !StoppedIn(&b.Objects):
 		lets = "there is no PodDisruptionBudget: until the operator creates it, nothing limits drains"
 	case g.Absent:
 		lets = "there is no PodDisruptionBudget, and the operator is not creating one, so nothing limits drains"
@@ -324,7 +315,7 @@ func (b *builder) passing(g *Guard) Text {
 		return ""
 	case b.StockOperator:
 		lets = fmt.Sprintf("the stock operator's PodDisruptionBudget allows %d now, although this operator would block drains", b.view.Budget.DisruptionsAllowed)
-	case b.writes():
+	case !StoppedIn(&b.Objects):
 		lets = fmt.Sprintf("drains are not blocked yet: the PodDisruptionBudget allows %d until the operator updates it", b.view.Budget.DisruptionsAllowed)
 	default:
 		lets = fmt.Sprintf("drains are not blocked: the PodDisruptionBudget allows %d, and the operator is not updating it", b.view.Budget.DisruptionsAllowed)
@@ -342,14 +333,14 @@ func (b *builder) passing(g *Guard) Text {
 	return Text(lets)
 }
 
-// writes: the operator writes at all (rule R9.5), or nobody knows that it does not.
-func (b *builder) writes() bool {
-	return !b.Objects.Etcd.Exists.Holds() || !Stopped(b.Objects.Etcd.Value.Spec.ManagementState)
-}
-
 // Stopped reports whether the operator writes nothing in a managementState (rule R9.5).
 func Stopped(state operatorv1.ManagementState) bool {
 	return state == operatorv1.Unmanaged || state == operatorv1.Removed
+}
+
+// StoppedIn reports whether the etcd resource is known to say that the operator writes nothing (rule R9.5).
+func StoppedIn(o *observe.Objects) bool {
+	return o.Etcd.Exists.Holds() && Stopped(o.Etcd.Value.Spec.ManagementState)
 }
 
 // What is said while the etcd resource was not read: whether the operator writes anything, and what is being installed, is
@@ -532,8 +523,7 @@ func (b *builder) urgent() []Hold {
 		if b.Etcd.GrowsBack() {
 			isUrgent = !b.explainedByRestore(f)
 		}
-		if isUrgent && !b.leaves(f) &&
-			!slices.ContainsFunc(urgent, func(u Hold) bool { return u == hold }) {
+		if isUrgent && !b.leaves(f) && !slices.Contains(urgent, hold) {
 			urgent = append(urgent, hold)
 		}
 	}
@@ -573,8 +563,7 @@ func timeOrNull(t time.Time) *time.Time {
 	if t.IsZero() {
 		return nil
 	}
-	t = t.UTC()
-	return &t
+	return new(t.UTC())
 }
 
 // orEmpty makes an empty list of a missing one, since null would say that it is unknown.

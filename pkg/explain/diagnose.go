@@ -26,18 +26,24 @@ const NotApplicable = "NotApplicable"
 // HandedBack reports whether the stock operator has run since this operator last did. What this one published is then stale.
 func HandedBack(o *observe.Objects) bool {
 	return slices.ContainsFunc(stockConditions, func(name string) bool {
-		return hasCondition(o, name) && operatorCondition(o.Etcd.Value.Status.Conditions, name).Reason != NotApplicable
+		c := etcdCondition(o, name)
+		return c != nil && c.Reason != NotApplicable
 	})
 }
 
 // StockInCharge reports whether the stock operator runs a cluster. It is taken to, unless something shows that this one does.
 func StockInCharge(o *observe.Objects) bool {
-	ours := hasCondition(o, "ExplanationControllerDegraded") || slices.ContainsFunc(o.Pods.Items, isOurPod)
+	ours := etcdCondition(o, "ExplanationControllerDegraded") != nil || slices.ContainsFunc(o.Pods.Items, isOurPod)
 	return !ours || HandedBack(o)
 }
 
-func hasCondition(o *observe.Objects, name string) bool {
-	return o.Etcd.Exists.Holds() && operatorCondition(o.Etcd.Value.Status.Conditions, name) != nil
+// etcdCondition returns a condition of the etcd resource, or nil. Importing library-go's helper would add every Kubernetes
+// client and informer to the plugin.
+func etcdCondition(o *observe.Objects, name string) *operatorv1.OperatorCondition {
+	if !o.Etcd.Exists.Holds() {
+		return nil
+	}
+	return facts.Find(o.Etcd.Value.Status.Conditions, func(c operatorv1.OperatorCondition) bool { return c.Type == name })
 }
 
 func isOurPod(pod corev1.Pod) bool {
@@ -54,7 +60,7 @@ func diagnose(e diagnosis.Evidence, seen *observe.Observation) *diagnosis.Report
 		e.Links, e.LinksFrom = facts.NewView(&seen.Snapshot).BrokenLinks(), "the members' probes"
 	case HandedBack(o):
 		e.Links = nil
-	case o.Etcd.Exists.Holds() && Stopped(o.Etcd.Value.Spec.ManagementState):
+	case StoppedIn(o):
 		e.LinksStale = true
 	}
 	return diagnosis.Diagnose(e, seen)
@@ -138,11 +144,10 @@ func EvidenceOf(seen *observe.Observation) diagnosis.Evidence {
 	}
 	for _, m := range etcd.Members {
 		e.Members = append(e.Members, diagnosis.Member{ID: uint64(m.ID), Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.Learner})
-		i := slices.IndexFunc(etcd.Probes, func(p observe.Probe) bool { return p.Member == m.ID })
-		if i < 0 || len(m.ClientURLs) == 0 {
+		p := facts.Find(etcd.Probes, func(p observe.Probe) bool { return p.Member == m.ID })
+		if p == nil || len(m.ClientURLs) == 0 {
 			continue
 		}
-		p := etcd.Probes[i]
 		row := diagnosis.Status{Endpoint: m.ClientURLs[0], ClusterID: cmp.Or(p.OtherCluster, etcd.ClusterID), MemberID: uint64(m.ID)}
 		if s := p.Status; s != nil {
 			// Revisions are left out: without the committed index they cannot be compared under load.

@@ -2,6 +2,7 @@ package explain
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -62,7 +63,7 @@ func (i *Inspection) Preflight() Preflight {
 		return p
 	}
 	// A missing file matters only if something could not be proved.
-	for _, part := range sortedKeys(i.unread) {
+	for _, part := range slices.Sorted(maps.Keys(i.unread)) {
 		if why := i.unread[part]; !slices.Contains(p.Notes, why) && (part != "Machine" || !i.Snapshot.MachineAPI.Fails()) {
 			p.Notes = append(p.Notes, why)
 		}
@@ -111,8 +112,10 @@ func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, 
 		p.Against = append(p.Against, err.Error())
 	}
 	p.conditions(o, sound)
-	p.unsupported(&s)
-	if o.Etcd.Exists.Holds() && Stopped(o.Etcd.Value.Spec.ManagementState) {
+	if s.Topology == facts.DualReplica {
+		p.Against = append(p.Against, "two nodes with fencing (topology DualReplica) are not supported, because Pacemaker runs etcd there")
+	}
+	if StoppedIn(o) {
 		p.Against = append(p.Against, fmt.Sprintf("spec.managementState of the etcd resource is %s, so this operator would write nothing", o.Etcd.Value.Spec.ManagementState))
 	}
 	if o.Upgrading() {
@@ -131,13 +134,6 @@ func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, 
 			p.Changes = append(p.Changes, "the API is unavailable while the only member restarts")
 			p.Notes = append(p.Notes, "image-based installs and upgrades (recert) do not work with this operator's etcd pod")
 		}
-	}
-}
-
-// unsupported finds the kinds of cluster that this operator cannot run.
-func (p *Preflight) unsupported(s *facts.Snapshot) {
-	if s.Topology == facts.DualReplica {
-		p.Against = append(p.Against, "two nodes with fencing (topology DualReplica) are not supported, because Pacemaker runs etcd there")
 	}
 }
 
@@ -207,7 +203,9 @@ func (p *Preflight) conditions(o *observe.Objects, sound bool) {
 		is     configv1.ClusterStatusConditionType
 		status configv1.ConditionStatus
 	}{{configv1.OperatorAvailable, configv1.ConditionTrue}, {configv1.OperatorProgressing, configv1.ConditionFalse}, {configv1.OperatorDegraded, configv1.ConditionFalse}} {
-		c := statusCondition(o.ClusterOperator.Value.Status.Conditions, wanted.is)
+		c := facts.Find(o.ClusterOperator.Value.Status.Conditions, func(c configv1.ClusterOperatorStatusCondition) bool {
+			return c.Type == wanted.is
+		})
 		switch {
 		case c == nil:
 			p.Against = append(p.Against, fmt.Sprintf("ClusterOperator etcd does not say whether it is %s", wanted.is))

@@ -2,8 +2,10 @@ package explain
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -44,19 +46,15 @@ func (e *Explanation) JSON() ([]byte, error) {
 }
 
 // Printable makes a string fit for a terminal: one line, and nothing in it that is obeyed instead of shown.
-func Printable(s string) string {
-	var out strings.Builder
-	for i := 0; i < len(s); {
-		r, size := utf8.DecodeRuneInString(s[i:])
-		if r == utf8.RuneError && size == 1 || !strconv.IsPrint(r) {
-			quoted := strconv.Quote(s[i : i+size])
-			out.WriteString(quoted[1 : len(quoted)-1])
-		} else {
-			out.WriteRune(r)
-		}
-		i += size
+func Printable(s string) string { return facts.Printable(s, math.MaxInt, "") }
+
+// PrintableLines keeps the lines of a text, and shows whatever else a terminal would obey.
+func PrintableLines(text string) string {
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		lines[i] = Printable(line)
 	}
-	return out.String()
+	return strings.Join(lines, "\n")
 }
 
 // String is the sentence, with its rule and Reason.
@@ -335,12 +333,7 @@ func (p *page) nextSteps(e *Explanation, label string) (said bool) {
 }
 
 // held lists what keeps the Machine from going.
-func (m *Machine) held() string {
-	if len(m.HeldBy) == 0 {
-		return "nothing known"
-	}
-	return strings.Join(m.HeldBy, "; ")
-}
+func (m *Machine) held() string { return cmp.Or(strings.Join(m.HeldBy, "; "), "nothing known") }
 
 func (p *page) facts(e *Explanation) {
 	f := e.Facts
@@ -374,12 +367,7 @@ func word(fact facts.Fact, yes, no string) string {
 	return map[facts.Fact]string{facts.True: yes, facts.False: no, facts.Unknown: "unknown"}[fact]
 }
 
-func orUnknown(s Text) string {
-	if s == "" {
-		return "unknown"
-	}
-	return string(s)
-}
+func orUnknown(s Text) string { return cmp.Or(string(s), "unknown") }
 
 func (p *page) members(e *Explanation) {
 	p.section("MEMBERS")

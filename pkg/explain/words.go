@@ -3,7 +3,6 @@ package explain
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -145,12 +144,10 @@ func (b *builder) replacement(f reason.Finding) string {
 
 // withoutNode is a Machine that could host a replacement and has no node; nil when there is none.
 func (b *builder) withoutNode() *facts.Machine {
-	for _, m := range b.view.SortedMachines {
-		if hosts, _ := b.view.Hosting(m); !m.Deleting && m.NodeRef == "" && !hosts.Holds() {
-			return m
-		}
-	}
-	return nil
+	return facts.First(b.view.SortedMachines, func(m *facts.Machine) bool {
+		hosts, _ := b.view.Hosting(m)
+		return !m.Deleting && m.NodeRef == "" && !hosts.Holds()
+	})
 }
 
 // unread says why parts were not read, each cause once. It skips Machines if there is no Machine API.
@@ -203,12 +200,7 @@ func (b *builder) notAsked(m *facts.HostedMember) []string {
 
 // labelled is the member with a label, or nil.
 func (b *builder) labelled(label string) *facts.HostedMember {
-	for _, m := range b.view.SortedMembers {
-		if m.Label() == label {
-			return m
-		}
-	}
-	return nil
+	return facts.First(b.view.SortedMembers, func(m *facts.HostedMember) bool { return m.Label() == label })
 }
 
 // unstarted: the finding is about a voter that has not started, so that there is nobody to bring back.
@@ -404,5 +396,3 @@ func unbreakable(text string) []string {
 	}
 	return pieces
 }
-
-func sortedKeys[T any](m map[string]T) []string { return slices.Sorted(maps.Keys(m)) }

@@ -93,12 +93,7 @@ func (o *Objects) clusterAPIMachines() []machinev1beta1.Machine {
 }
 
 func named(machines []machinev1beta1.Machine, name string) *machinev1beta1.Machine {
-	for i := range machines {
-		if machines[i].Name == name {
-			return &machines[i]
-		}
-	}
-	return nil
+	return facts.Find(machines, func(m machinev1beta1.Machine) bool { return m.Name == name })
 }
 
 // hookOf sums up the operator's hooks on a Machine, which needs one or both. A Machine that stays lacks the hook if one

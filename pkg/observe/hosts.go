@@ -1,6 +1,8 @@
 package observe
 
 import (
+	"cmp"
+
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -32,10 +34,9 @@ func convertCause(pod *facts.EtcdPod, container *corev1.ContainerStatus, live fa
 // exitStatus returns what the host said when the container exited. Once it runs again that may be outdated: an administrator may
 // have mounted the disk.
 func exitStatus(container *corev1.ContainerStatus) facts.HostStatus {
-	for _, state := range []*corev1.ContainerState{&container.State, &container.LastTerminationState} {
-		if state.Terminated != nil && container.State.Running == nil {
-			return facts.ReadTerminationMessage(state.Terminated.Message)
-		}
+	ended := cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated)
+	if ended != nil && container.State.Running == nil {
+		return facts.ReadTerminationMessage(ended.Message)
 	}
 	return facts.HostStatus{}
 }

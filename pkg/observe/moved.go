@@ -58,16 +58,15 @@ func FinishedAt(pod *corev1.Pod) time.Time {
 // convertRestart adds what became of the restart on a node. It is in flight until the peers reach the member again: the
 // former etcd pod serves on for some seconds.
 func (c *conversion) convertRestart(status *facts.NodeStatus) {
-	pods := c.Objects.Pods.Items
-	i := slices.IndexFunc(pods, func(p corev1.Pod) bool { return p.Name == RestartPodName(string(status.Node)) })
-	if i < 0 {
+	pod := facts.Find(c.Objects.Pods.Items, func(p corev1.Pod) bool { return p.Name == RestartPodName(string(status.Node)) })
+	if pod == nil {
 		return
 	}
-	switch ago := c.At.Sub(FinishedAt(&pods[i])); pods[i].Status.Phase {
+	switch ago := c.At.Sub(FinishedAt(pod)); pod.Status.Phase {
 	case corev1.PodFailed:
 		status.RestartTried = ago < restartBackoff
 	case corev1.PodSucceeded:
-		ranAt, _ := netip.ParseAddr(pods[i].Status.HostIP)
+		ranAt, _ := netip.ParseAddr(pod.Status.HostIP)
 		status.RestartTried = slices.ContainsFunc(c.s.Nodes, func(n facts.Node) bool {
 			return n.Name == status.Node && slices.Contains(n.Addresses, ranAt)
 		})

@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strconv"
@@ -117,8 +118,5 @@ func (r Restore) PrintableSource() string {
 		}
 		return '?'
 	}, r.Source))
-	if source == "" {
-		return "a backup"
-	}
-	return source
+	return cmp.Or(source, "a backup")
 }

@@ -122,12 +122,7 @@ func UnknownEtcdServers(o Objects) map[facts.NodeName]string {
 // apiServerConfig returns the name of the ConfigMap of a revision, and the ConfigMap; nil when it was not found.
 func (o *Objects) apiServerConfig(revision int) (string, *corev1.ConfigMap) {
 	name := "config-" + strconv.Itoa(revision)
-	configs := o.APIServerConfigs.Items
-	i := slices.IndexFunc(configs, func(m corev1.ConfigMap) bool { return m.Name == name })
-	if revision == 0 || i < 0 {
-		return name, nil
-	}
-	return name, &configs[i]
+	return name, facts.Find(o.APIServerConfigs.Items, func(m corev1.ConfigMap) bool { return revision != 0 && m.Name == name })
 }
 
 // etcdServers returns what the API servers of a revision connect to. That is unknown if the ConfigMap is missing or unreadable

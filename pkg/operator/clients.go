@@ -69,40 +69,30 @@ func newClients(cc *controllercmd.ControllerContext) (clients, error) {
 
 // ownedSpec returns the part of the spec that a field manager owns.
 func ownedSpec(obj *unstructured.Unstructured, fieldManager string) (*applyoperatorv1.StaticPodOperatorSpecApplyConfiguration, error) {
-	etcd, err := etcdFrom(obj)
-	if err != nil {
+	owned, err := ownedBy(obj, fieldManager, applyoperatorv1.ExtractEtcd)
+	if err != nil || owned.Spec == nil {
 		return nil, err
-	}
-	owned, err := applyoperatorv1.ExtractEtcd(etcd, fieldManager)
-	if err != nil {
-		return nil, fmt.Errorf("find the fields that %s manages in the etcd resource: %w", fieldManager, err)
-	}
-	if owned.Spec == nil {
-		return nil, nil
 	}
 	return &owned.Spec.StaticPodOperatorSpecApplyConfiguration, nil
 }
 
 // ownedStatus returns the part of the status that a field manager owns.
 func ownedStatus(obj *unstructured.Unstructured, fieldManager string) (*applyoperatorv1.StaticPodOperatorStatusApplyConfiguration, error) {
-	etcd, err := etcdFrom(obj)
-	if err != nil {
+	owned, err := ownedBy(obj, fieldManager, applyoperatorv1.ExtractEtcdStatus)
+	if err != nil || owned.Status == nil {
 		return nil, err
-	}
-	owned, err := applyoperatorv1.ExtractEtcdStatus(etcd, fieldManager)
-	if err != nil {
-		return nil, fmt.Errorf("find the fields that %s manages in the etcd resource: %w", fieldManager, err)
-	}
-	if owned.Status == nil {
-		return nil, nil
 	}
 	return &owned.Status.StaticPodOperatorStatusApplyConfiguration, nil
 }
 
-func etcdFrom(obj *unstructured.Unstructured) (*operatorv1.Etcd, error) {
+func ownedBy[T any](obj *unstructured.Unstructured, fieldManager string, extract func(*operatorv1.Etcd, string) (*T, error)) (*T, error) {
 	etcd := &operatorv1.Etcd{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, etcd); err != nil {
 		return nil, fmt.Errorf("read the etcd resource: %w", err)
 	}
-	return etcd, nil
+	owned, err := extract(etcd, fieldManager)
+	if err != nil {
+		return nil, fmt.Errorf("find the fields that %s manages in the etcd resource: %w", fieldManager, err)
+	}
+	return owned, nil
 }

@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 const (
@@ -39,10 +40,8 @@ func findHosts(ctx context.Context, connection *command.Connection) (hosts []hos
 	slices.SortStableFunc(pods.Items, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	for _, pod := range pods.Items {
 		hosts = append(hosts, host{
-			node: pod.Spec.NodeName,
-			ready: slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-				return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-			}),
+			node:  pod.Spec.NodeName,
+			ready: observe.PodReady(&pod).Holds(),
 			run: func(ctx context.Context, stdout, stderr io.Writer, arguments ...string) error {
 				if !slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool { return c.Name == container }) {
 					return fmt.Errorf("its etcd pod has no %s container, so it is the stock operator's; use cluster-backup.sh there", container)

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -54,22 +53,13 @@ func Execute(root *cobra.Command, args []string, stdout, stderr io.Writer) int {
 	if status, ok := errors.AsType[Status](err); ok {
 		return int(status)
 	}
-	fmt.Fprintf(stderr, "error: %s\n", printable(err.Error()))
+	// Messages carry paths, flags, and what servers answered.
+	fmt.Fprintf(stderr, "error: %s\n", explain.PrintableLines(err.Error()))
 	if started {
 		return StatusFailed
 	}
 	fmt.Fprintf(stderr, "See '%s --help'.\n", ran.CommandPath())
 	return StatusUsage
-}
-
-// printable keeps the lines of a message and shows whatever else a terminal would
-// obey: messages carry paths, flags, and what servers answered.
-func printable(message string) string {
-	lines := strings.Split(message, "\n")
-	for i, line := range lines {
-		lines[i] = explain.Printable(line)
-	}
-	return strings.Join(lines, "\n")
 }
 
 // noteStart has c and every command below it set started when it runs.

@@ -81,17 +81,10 @@ cluster that runs the stock operator.`,
 			if err != nil {
 				return err
 			}
-			text, err := encode(document, output)
-			if err != nil {
+			if err := (&printer{out: c.OutOrStdout(), format: output}).print(document); err != nil || !exitCode {
 				return err
 			}
-			if _, err := c.OutOrStdout().Write(text); err != nil {
-				return fmt.Errorf("write explanation: %w", err)
-			}
-			if exitCode {
-				return statusOf(document.Diagnosis)
-			}
-			return nil
+			return statusOf(document.Diagnosis)
 		},
 	}
 	input.AddFlags(c)
@@ -162,7 +155,7 @@ func judge(gathered *mustgather.Gathered, published *explain.Explanation, unread
 	for _, w := range gathered.Warnings {
 		in.Warnings = append(in.Warnings, explain.Warning(w))
 	}
-	if published != nil && published.LinksOutdated() && gathered.Evidence.LinksStale && !stopped(gathered) {
+	if published != nil && published.LinksOutdated() && gathered.Evidence.LinksStale && !explain.StoppedIn(&gathered.Objects) {
 		in.Warnings = append(in.Warnings, explain.Warning{
 			Reason: explain.OperatorNotRunning, Message: "the operator does not run; see the pods of " + operatorNamespace,
 		})
@@ -184,7 +177,7 @@ func outdated(published *explain.Explanation) bool {
 // publishedIn returns the operator's document; nil if there is none, or if the operator was stopped or rolled back.
 func publishedIn(gathered *mustgather.Gathered) (*explain.Explanation, error) {
 	i := slices.IndexFunc(gathered.ConfigMaps, func(c corev1.ConfigMap) bool { return c.Name == explain.ConfigMap })
-	if i < 0 || !gathered.Objects.Etcd.Exists.Holds() || stopped(gathered) || explain.HandedBack(&gathered.Objects) {
+	if i < 0 || !gathered.Objects.Etcd.Exists.Holds() || explain.StoppedIn(&gathered.Objects) || explain.HandedBack(&gathered.Objects) {
 		return nil, nil
 	}
 	document, err := documentIn(&gathered.ConfigMaps[i])
@@ -201,11 +194,6 @@ func publishedIn(gathered *mustgather.Gathered) (*explain.Explanation, error) {
 		}
 	}
 	return document, nil
-}
-
-func stopped(gathered *mustgather.Gathered) bool {
-	etcd := gathered.Objects.Etcd
-	return etcd.Exists.Holds() && explain.Stopped(etcd.Value.Spec.ManagementState)
 }
 
 // warnNotRunning says why nobody keeps a document current, and how old it is at a time; relative follows the age in the sentence.

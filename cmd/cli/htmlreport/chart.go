@@ -112,9 +112,7 @@ func (c *chart) include(t time.Time) {
 	if c.from.IsZero() || t.Before(c.from) {
 		c.from = t
 	}
-	if t.After(c.to) {
-		c.to = t
-	}
+	c.to = diagnosis.Later(c.to, t)
 }
 
 // x returns the left edge of the column that a time falls in.

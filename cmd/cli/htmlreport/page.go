@@ -2,6 +2,7 @@ package htmlreport
 
 import (
 	"bytes"
+	"cmp"
 	_ "embed"
 	"fmt"
 	"html/template"
@@ -25,21 +26,14 @@ var page = template.Must(template.New("page").Funcs(template.FuncMap{
 
 // Render returns the page. A document without a diagnosis gets the verdict "cannot tell".
 func Render(e *explain.Explanation) ([]byte, error) {
-	report := e.Diagnosis
-	if report == nil {
-		report = &diagnosis.Report{Verdict: diagnosis.CannotTell}
-	}
+	report := cmp.Or(e.Diagnosis, &diagnosis.Report{Verdict: diagnosis.CannotTell})
 	var out bytes.Buffer
 	err := page.Execute(&out, map[string]any{"Document": e, "Report": report, "Chart": newChart(report.Timelines)})
 	if err != nil {
 		return nil, fmt.Errorf("render the page: %w", err)
 	}
 	// html/template leaves control characters alone, and a right-to-left override could disguise a command.
-	lines := strings.Split(out.String(), "\n")
-	for i, line := range lines {
-		lines[i] = explain.Printable(line)
-	}
-	return []byte(strings.Join(lines, "\n")), nil
+	return []byte(explain.PrintableLines(out.String())), nil
 }
 
 func utc(t time.Time) string { return t.UTC().Format(time.DateTime) }

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"net/netip"
 	"os"
@@ -61,13 +62,11 @@ func (o Options) read() (in input, err error) {
 		return in, fmt.Errorf("--etcd-image is %q: set it to an image name", o.EtcdImage)
 	}
 	var clusterConfig corev1.ConfigMap
-	if err := manifest(o.Infrastructure, "Infrastructure", &in.infrastructure, &in.infrastructure.Kind); err != nil {
-		return in, err
-	}
-	if err := manifest(o.Network, "Network", &in.network, &in.network.Kind); err != nil {
-		return in, err
-	}
-	if err := manifest(o.ClusterConfig, "ConfigMap", &clusterConfig, &clusterConfig.Kind); err != nil {
+	if err := cmp.Or(
+		manifest(o.Infrastructure, "Infrastructure", &in.infrastructure, &in.infrastructure.Kind),
+		manifest(o.Network, "Network", &in.network, &in.network.Kind),
+		manifest(o.ClusterConfig, "ConfigMap", &clusterConfig, &clusterConfig.Kind),
+	); err != nil {
 		return in, err
 	}
 	if in.infrastructure.Status.PlatformStatus == nil {

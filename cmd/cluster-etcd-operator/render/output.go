@@ -90,12 +90,10 @@ func Run(ctx context.Context, o Options, host Host) error {
 func (out output) pod(o Options, in input, host Host, address netip.Addr) error {
 	// The operator observes the same for a cluster where nobody has chosen a profile.
 	profile := configv1.TLSProfiles[configv1.TLSProfileIntermediateType]
-	observed, err := json.Marshal(map[string]any{"servingInfo": map[string]any{
+	// Strings always encode.
+	observed, _ := json.Marshal(map[string]any{"servingInfo": map[string]any{
 		"minTLSVersion": profile.MinTLSVersion, "cipherSuites": crypto.OpenSSLToIANACipherSuites(profile.Ciphers),
 	}})
-	if err != nil {
-		return fmt.Errorf("write the TLS profile: %w", err)
-	}
 	etcd := &operatorv1.Etcd{}
 	etcd.Spec.ObservedConfig.Raw = observed
 	first := targetconfig.First{Pod: "etcd-bootstrap-member", Host: host.Name, Member: facts.BootstrapMember, Address: address}

@@ -83,12 +83,3 @@ func removeDownload(folder string) error {
 	}
 	return errors.Join(os.RemoveAll(directory), lock.Close())
 }
-
-func isDownloading(folder string) bool {
-	directory, err := os.Open(filepath.Join(folder, downloadFolder))
-	if err != nil {
-		return false
-	}
-	defer directory.Close()
-	return isOpen(directory)
-}

@@ -11,6 +11,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
@@ -79,7 +80,7 @@ func (t *taking) encrypt() error {
 		if err != nil {
 			return err
 		}
-		got, err := describe(filepath.Join(t.work, *name))
+		got, err := backupfile.DescribeFile(filepath.Join(t.work, *name))
 		if err == nil && got.SHA256 != hex.EncodeToString(sum.Sum(nil)) {
 			err = fmt.Errorf("%s differs from what was written", *name)
 		}

@@ -120,15 +120,6 @@ func (b Backup) bytes() (sum int64) {
 	return sum
 }
 
-func describe(path string) (File, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return File{}, err
-	}
-	defer file.Close()
-	return backupfile.Describe(file)
-}
-
 // namesIn returns the names in a folder that match a pattern. The name of the folder is taken literally.
 func namesIn(folder, pattern string) []string {
 	// Glob fails only for a malformed pattern.

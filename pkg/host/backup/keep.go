@@ -85,11 +85,7 @@ func (c Config) backUpIfDue(ctx context.Context, from source, folder string) err
 	if err := c.giveWay(from, folder, last.Trial.Proved, decide.Surplus); err != nil {
 		return err
 	}
-	all, err := ours(folder)
-	if err != nil {
-		return err
-	}
-	s, err := c.situation(from, folder, list(all, last.Trial.Proved))
+	all, s, err := c.survey(from, folder, last.Trial.Proved)
 	if err != nil {
 		return err
 	}
@@ -181,11 +177,7 @@ func (c Config) takeForSchedule(ctx context.Context, from source, folder string,
 	if err != nil {
 		return made, err
 	}
-	all, err := ours(folder)
-	if err != nil {
-		return made, err
-	}
-	s, err := c.situation(from, folder, list(all, ""))
+	_, s, err := c.survey(from, folder, "")
 	if err != nil {
 		return made, err
 	}

@@ -18,31 +18,17 @@ const walSegments = 128 << 20
 
 // giveWay deletes the old backups that surplus names. proved is the last one that passed a test restore.
 func (c Config) giveWay(from source, folder, proved string, surplus func(decide.Situation) []string) error {
-	all, err := ours(folder)
-	if err != nil {
-		return err
-	}
-	s, err := c.situation(from, folder, list(all, proved))
+	_, s, err := c.survey(from, folder, proved)
 	if err != nil {
 		return err
 	}
 	gone := surplus(s)
-	if len(gone) == 0 || c.isRestoring() || isDownloading(folder) {
+	// A restore takes room only for a while, and may be reading any of the backups.
+	if len(gone) == 0 || isLocked(c.DataDirectory) || isLocked(filepath.Join(folder, downloadFolder)) {
 		return nil
 	}
 	c.logger().Warn("deleting old backups to keep a fifth of the disk free", "backups", gone, "freeMiB", s.Disk.Free>>20)
 	return drop(folder, gone)
-}
-
-// isRestoring reports whether a restore may have locked the data directory. It takes room only for a while, and may be
-// reading any of the backups.
-func (c Config) isRestoring() bool {
-	directory, err := os.Open(c.DataDirectory)
-	if err != nil {
-		return false
-	}
-	defer directory.Close()
-	return isOpen(directory)
 }
 
 // checkRequested returns an error if a requested backup would fill a disk of the host to the end: etcd would exit, and
@@ -128,4 +114,24 @@ func (c Config) situation(from source, folder string, backups []decide.Backup) (
 		Defragmenting: from.defragmenting,
 		Disk:          decide.Disk{Bytes: min(size, cmp.Or(c.DiskBytes, size)), Free: int64(space.Bavail) * space.Bsize},
 	}, nil
+}
+
+// survey returns the backups that the host has made by itself in folder, and the situation with them.
+func (c Config) survey(from source, folder, proved string) ([]Backup, decide.Situation, error) {
+	all, err := ours(folder)
+	if err != nil {
+		return nil, decide.Situation{}, err
+	}
+	s, err := c.situation(from, folder, list(all, proved))
+	return all, s, err
+}
+
+// isLocked reports whether a directory may be locked, as a restore locks the data directory and a command its download.
+func isLocked(directory string) bool {
+	file, err := os.Open(directory)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	return isOpen(file)
 }

@@ -178,7 +178,7 @@ func (t *taking) saveResources(context.Context) error {
 		return err
 	})
 	if err == nil {
-		t.manifest.Files[t.result.Resources], err = describe(t.resources)
+		t.manifest.Files[t.result.Resources], err = backupfile.DescribeFile(t.resources)
 	}
 	return err
 }

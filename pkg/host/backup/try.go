@@ -46,11 +46,7 @@ var errDisturbed = errors.New("not all members are healthy voters any more")
 // try restores the newest backup in a trial, if that is due (rule R16.6).
 func (c Config) try(ctx context.Context, from source, folder string) error {
 	last := readStatus(c.statusFolder(folder))
-	all, err := ours(folder)
-	if err != nil {
-		return err
-	}
-	s, err := c.situation(from, folder, list(all, last.Trial.Proved))
+	all, s, err := c.survey(from, folder, last.Trial.Proved)
 	if err != nil {
 		return err
 	}

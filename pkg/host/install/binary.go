@@ -6,11 +6,11 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
 
@@ -96,12 +96,6 @@ func NoteHeld(host string) error {
 
 // Checksum returns the SHA-256 of a file, in hexadecimal.
 func Checksum(path string) (string, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return "", err
-	}
-	defer file.Close()
-	sum := sha256.New()
-	_, err = io.Copy(sum, file)
-	return fmt.Sprintf("%x", sum.Sum(nil)), err
+	file, err := backupfile.DescribeFile(path)
+	return file.SHA256, err
 }

@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -93,22 +94,16 @@ func (r *restoring) recordedByFormer(ctx context.Context) int64 {
 
 // nameOf finds the name of a member in the backup. A later one has only its address.
 func (r *restoring) nameOf(address string) string {
-	for _, m := range r.contents.Members {
-		if m.Name != "" && slices.Contains(m.PeerURLs, start.URL(address, start.PeerPort)) {
-			return m.Name
-		}
-	}
-	return address
+	return cmp.Or(facts.First(r.contents.Members, func(m backup.Member) bool {
+		return m.Name != "" && slices.Contains(m.PeerURLs, start.URL(address, start.PeerPort))
+	}).Name, address)
 }
 
 // addressOf returns the address of the other host that a value of --lost names; empty if there is none.
 func (r *restoring) addressOf(ctx context.Context, name string) string {
 	addresses, _ := r.otherAddresses()
 	if ip := net.ParseIP(name); ip != nil {
-		if i := slices.IndexFunc(addresses, func(a string) bool { return ip.Equal(net.ParseIP(a)) }); i >= 0 {
-			return addresses[i]
-		}
-		return ""
+		return facts.First(addresses, func(a string) bool { return ip.Equal(net.ParseIP(a)) })
 	}
 	// The present database comes last, since it takes long to read.
 	for _, members := range []func() []backup.Member{

@@ -129,15 +129,13 @@ func (r *restoring) extendClientBundles(ctx context.Context, endpoint, configMap
 // writeConfigMap stores a ConfigMap as JSON. API servers read that as well as protobuf, and they read unencrypted objects
 // while encryption is on.
 func (r *restoring) writeConfigMap(ctx context.Context, endpoint, configMaps, namespace, name string, data map[string]string) error {
-	text, err := json.Marshal(map[string]any{
+	// Strings always encode.
+	text, _ := json.Marshal(map[string]any{
 		"apiVersion": "v1", "kind": "ConfigMap", "data": data,
 		"metadata": map[string]string{
 			"namespace": namespace, "name": name, "uid": rand.Text(), "creationTimestamp": r.Now().UTC().Format(time.RFC3339),
 		},
 	})
-	if err != nil {
-		return err
-	}
 	return r.client.WriteKey(ctx, endpoint, path.Join(configMaps, namespace, name), string(text))
 }
 

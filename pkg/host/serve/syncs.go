@@ -10,7 +10,6 @@ import (
 	"sync"
 	"time"
 
-	dto "github.com/prometheus/client_model/go"
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
@@ -51,16 +50,14 @@ func (s *Status) WatchSyncs(ctx context.Context, every time.Duration) {
 func (s *Status) readSyncs(ctx context.Context) (syncTotals, error) {
 	ctx, cancel := context.WithTimeout(ctx, facts.SyncPeriod)
 	defer cancel()
-	var families map[string]*dto.MetricFamily
-	err := etcdclient.Get(ctx, s.Local+"/metrics", nil, func(metrics io.Reader) (err error) {
-		parser := expfmt.NewTextParser(model.UTF8Validation)
-		if families, err = parser.TextToMetricFamilies(metrics); err != nil {
-			return fmt.Errorf("parse metrics: %w", err)
-		}
-		return nil
-	})
+	return etcdclient.GetAs(ctx, s.Local+"/metrics", nil, parseSyncs)
+}
+
+func parseSyncs(metrics io.Reader) (syncTotals, error) {
+	parser := expfmt.NewTextParser(model.UTF8Validation)
+	families, err := parser.TextToMetricFamilies(metrics)
 	if err != nil {
-		return syncTotals{}, err
+		return syncTotals{}, fmt.Errorf("parse metrics: %w", err)
 	}
 	series := families[syncMetric].GetMetric()
 	if len(series) != 1 {

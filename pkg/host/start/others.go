@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/x509"
 	"errors"
+	"maps"
 	"os"
 	"path/filepath"
 	"sync"
@@ -52,9 +53,7 @@ func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard 
 	_ = files.ReadJSON(c.remembered(releaseFile), &release)
 	f.Released = !last.IsZero() && release.LastEntry.Equal(last)
 	if off := f.Now.Sub(before.Written); len(heard) == 0 && before.LastEntry.Equal(last) && off >= 0 && off < rebootLimit {
-		for host, answer := range before.Hosts {
-			heard[host] = answer
-		}
+		maps.Copy(heard, before.Hosts)
 	}
 
 	for _, host := range c.otherHosts(endpoints, s.PeerURL) {
@@ -120,17 +119,9 @@ func StartNow(ctx context.Context, directory, hostFolder string) error {
 func lastEntry(directory string) (last time.Time) {
 	logs, _ := wal.Files(directory)
 	for _, log := range logs {
-		if at := modified(log); at.After(last) {
-			last = at
+		if info, err := os.Stat(log); err == nil && info.ModTime().After(last) {
+			last = info.ModTime()
 		}
 	}
 	return last
-}
-
-// modified returns when a file was written last; zero if it is not there.
-func modified(path string) (at time.Time) {
-	if info, err := os.Stat(path); err == nil {
-		at = info.ModTime()
-	}
-	return at
 }

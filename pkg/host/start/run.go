@@ -201,12 +201,9 @@ func (c Config) isDisabled(data Data) (bool, error) {
 }
 
 func (c Config) address() string {
-	for _, address := range c.Addresses {
-		if c.Family == "" || c.Family == "IPv6" == strings.Contains(address, ":") {
-			return address
-		}
-	}
-	return ""
+	return facts.First(c.Addresses, func(address string) bool {
+		return c.Family == "" || c.Family == "IPv6" == strings.Contains(address, ":")
+	})
 }
 
 func (c Config) remembered(name string) string { return filepath.Join(c.HostFolder, name) }

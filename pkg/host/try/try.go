@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
-	"crypto/x509"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -137,15 +136,9 @@ func serves(ctx context.Context, addresses []string) bool {
 }
 
 // shakesHands reports whether a certificate comes from an address. That it wants one as well is no matter here.
-func shakesHands(ctx context.Context, address string) (came bool) {
-	dialer := tls.Dialer{Config: &tls.Config{
-		InsecureSkipVerify:    true,
-		VerifyPeerCertificate: func([][]byte, [][]*x509.Certificate) error { came = true; return nil },
-	}}
-	if conn, err := dialer.DialContext(ctx, "tcp", address); err == nil {
-		_ = conn.Close()
-	}
-	return came
+func shakesHands(ctx context.Context, address string) bool {
+	presented, _ := etcdclient.Meet(ctx, address, tls.Certificate{})
+	return presented != nil
 }
 
 // reasonIn returns why etcd ended: the last error that it logged, or the first line that is no log, since usage follows what

@@ -2,6 +2,7 @@ package etcdctl
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -26,12 +27,7 @@ type header struct {
 func MemberList(output []byte) (clusterID uint64, members []Member, err error) {
 	var list struct {
 		Header  header
-		Members []struct {
-			ID                   uint64
-			Name                 string
-			PeerURLs, ClientURLs []string
-			IsLearner            bool
-		}
+		Members []Member
 	}
 	if err := object(output, &list); err != nil {
 		return 0, nil, err
@@ -39,12 +35,7 @@ func MemberList(output []byte) (clusterID uint64, members []Member, err error) {
 	if list.Header.ClusterID == 0 || len(list.Members) == 0 {
 		return 0, nil, errors.New("it is not a member list of etcdctl")
 	}
-	for _, m := range list.Members {
-		members = append(members, Member{
-			ID: m.ID, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.IsLearner,
-		})
-	}
-	return list.Header.ClusterID, members, nil
+	return list.Header.ClusterID, list.Members, nil
 }
 
 var plainHealth = regexp.MustCompile(`(?m)^(\S+) is (healthy|unhealthy): (?:[a-z ]+ proposal: )?(?:took = )?(.*?)\s*$`)
@@ -185,9 +176,7 @@ func answer(output []byte) (*json.Decoder, error) {
 		var entry struct{ Level, Msg, Error string }
 		switch {
 		case json.Unmarshal(line, &entry) == nil && entry.Level != "" && entry.Msg != "":
-			if said == "" {
-				said = entry.Error
-			}
+			said = cmp.Or(said, entry.Error)
 		case text != nil || start.Match(line):
 			text = append(text, line...)
 		case len(bytes.TrimSpace(line)) > 0 && !strings.HasPrefix(said, "Error: "):

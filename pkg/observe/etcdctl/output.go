@@ -20,7 +20,7 @@ type Member struct {
 	// Name is empty until the member has started.
 	Name                 string
 	PeerURLs, ClientURLs []string
-	Learner              bool
+	Learner              bool `json:"isLearner"`
 }
 
 // HealthRow is one row of `etcdctl endpoint health`, unchanged.

@@ -63,14 +63,14 @@ func (o *Output) ListOfMinority() bool {
 func (o *Output) RowsOf(m Member) (*HealthRow, *StatusRow) {
 	isOwn := func(s StatusRow) bool { return s.ClusterID == o.ClusterID && s.MemberID == m.ID }
 	there := cmp.Or(
-		find(o.Statuses, func(s StatusRow) bool { return m.Serves(s.Endpoint) && isOwn(s) }),
-		find(o.Statuses, func(s StatusRow) bool { return m.Serves(s.Endpoint) && s.ClusterID != 0 }))
+		facts.Find(o.Statuses, func(s StatusRow) bool { return m.Serves(s.Endpoint) && isOwn(s) }),
+		facts.Find(o.Statuses, func(s StatusRow) bool { return m.Serves(s.Endpoint) && s.ClusterID != 0 }))
 	if there != nil && there.ClusterID == o.ClusterID && !isOwn(*there) &&
 		slices.ContainsFunc(o.Members, func(other Member) bool { return other.ID == there.MemberID }) {
 		// Another member answers at its address, as after a replacement that got the address of a lost host.
-		return nil, find(o.Statuses, isOwn)
+		return nil, facts.Find(o.Statuses, isOwn)
 	}
-	return find(o.Health, func(h HealthRow) bool { return m.Serves(h.Endpoint) }), cmp.Or(there, find(o.Statuses, isOwn))
+	return facts.Find(o.Health, func(h HealthRow) bool { return m.Serves(h.Endpoint) }), cmp.Or(there, facts.Find(o.Statuses, isOwn))
 }
 
 // Probe undoes what `etcdctl endpoint health` makes of learners, which refuse its read, and of alarms, with which it calls
@@ -137,11 +137,4 @@ func parse(endpoint string) *url.URL {
 		}
 	}
 	return &url.URL{Host: endpoint}
-}
-
-func find[T any](rows []T, is func(T) bool) *T {
-	if i := slices.IndexFunc(rows, is); i >= 0 {
-		return &rows[i]
-	}
-	return nil
 }

@@ -50,9 +50,7 @@ func (s *span) add(at time.Time) {
 	if s.from.IsZero() || at.Before(s.from) {
 		s.from = at
 	}
-	if at.After(s.to) {
-		s.to = at
-	}
+	s.to = diagnosis.Later(s.to, at)
 }
 
 // Read adds a file. Files with the same name are copies of one log, and the time that they share counts once. What was

@@ -1,9 +1,9 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -26,7 +26,6 @@ func AskLinksWith(files etcdclient.TLSFiles, history *serve.ProberHistory) AskLi
 
 // lastLinks is what the last observation found.
 type lastLinks struct {
-	mu      sync.Mutex
 	members []etcdclient.Member
 	links   []facts.Link
 	at      time.Time
@@ -41,10 +40,7 @@ func (l *observation) askLinks(ctx context.Context, members []etcdclient.Member)
 	go func() { answer <- l.AskLinks(ctx, members) }()
 	return func() {
 		l.Etcd.Links, l.Etcd.LinksAsked = <-answer, true
-		last := l.lastLinks
-		last.mu.Lock()
-		defer last.mu.Unlock()
-		last.members, last.links, last.at = members, l.Etcd.Links, l.Clock.Now()
+		l.lastLinks.Store(&lastLinks{members, l.Etcd.Links, l.Clock.Now()})
 	}
 }
 
@@ -56,15 +52,12 @@ func (o *Observer) watchLinks(ctx context.Context) {
 			return
 		case <-o.Clock.After(wait):
 		}
-		last := o.lastLinks
-		last.mu.Lock()
-		members, links, at := last.members, last.links, last.at
-		last.mu.Unlock()
-		if wait = linkInterval - o.Clock.Since(at); wait > 0 {
+		last := cmp.Or(o.lastLinks.Load(), &lastLinks{})
+		if wait = linkInterval - o.Clock.Since(last.at); wait > 0 {
 			continue
 		}
 		wait = linkInterval
-		if !slices.EqualFunc(links, o.AskLinks(ctx, members), func(a, b facts.Link) bool { return a.Reaches == b.Reaches }) {
+		if !slices.EqualFunc(last.links, o.AskLinks(ctx, last.members), func(a, b facts.Link) bool { return a.Reaches == b.Reaches }) {
 			o.onChange()
 		}
 	}

@@ -22,7 +22,7 @@ type observation struct {
 	// configs are the Observer's of the one before, and then those of this one.
 	configs map[string]*corev1.ConfigMap
 	// reread holds what was read anew, by cache; nil when caches are read.
-	reread map[anyCache]reading
+	reread map[anyCache]*reading
 }
 
 // Observe reads the cluster once. It takes as long as etcd's slowest member and the live reads do, each of which has a

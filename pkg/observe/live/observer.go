@@ -3,6 +3,7 @@ package live
 import (
 	"context"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	configclient "github.com/openshift/client-go/config/clientset/versioned"
@@ -48,7 +49,7 @@ type Observer struct {
 	Config
 	caches
 	attendance *attendance
-	lastLinks  *lastLinks
+	lastLinks  atomic.Pointer[lastLinks]
 	// configs are the ConfigMaps config-<revision> that API servers run; they never change.
 	configs  map[string]*corev1.ConfigMap
 	onChange func()
@@ -59,7 +60,7 @@ func New(config Config) *Observer {
 	if config.Memory == nil {
 		config.Memory = observe.NewMemory(config.Clock.Now)
 	}
-	o := &Observer{Config: config, onChange: func() {}, lastLinks: &lastLinks{}}
+	o := &Observer{Config: config, onChange: func() {}}
 	o.caches, o.attendance = o.newCaches(), newAttendance(o)
 	return o
 }

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -52,36 +53,26 @@ func (o *Observer) Reread(ctx context.Context, etcd observe.Etcd, judged *facts.
 }
 
 // askAll asks for the objects of all caches at the same time.
-func (o *Observer) askAll(ctx context.Context) map[anyCache]reading {
+func (o *Observer) askAll(ctx context.Context) map[anyCache]*reading {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	var (
-		all     sync.WaitGroup
-		mu      sync.Mutex
-		reading = map[anyCache]reading{}
-	)
+	var all sync.WaitGroup
+	readings := map[anyCache]*reading{}
 	for _, c := range o.judged {
-		all.Go(func() {
-			now := c.reread(ctx)
-			mu.Lock()
-			defer mu.Unlock()
-			reading[c] = now
-		})
+		now := new(reading)
+		readings[c] = now
+		all.Go(func() { *now = c.reread(ctx) })
 	}
 	all.Wait()
-	return reading
+	return readings
 }
 
 // recall takes from a pass what a single observation cannot say: durations, and the desired size as it was last readable (rule
 // R1.3).
 func recall(seen, judged *facts.Snapshot) {
-	lasted := map[facts.MemberID]facts.Member{}
-	for _, m := range judged.Members {
-		lasted[m.ID] = m
-	}
 	for i := range seen.Members {
 		m := &seen.Members[i]
-		before := lasted[m.ID]
+		before := facts.First(judged.Members, func(other facts.Member) bool { return other.ID == m.ID })
 		m.UnhealthyFor, m.StalledFor, m.UnclaimedFor = before.UnhealthyFor, before.StalledFor, before.UnclaimedFor
 	}
 	seen.Links = judged.Links
@@ -95,7 +86,7 @@ func contents[T any](l *observation, c *cached[T]) ([]T, facts.Fact, error) {
 	if l.reread == nil {
 		return c.read()
 	}
-	now := l.reread[c]
+	now := cmp.Or(l.reread[c], &reading{})
 	items, _ := now.items.([]T)
 	return items, now.complete, now.err
 }

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 )
 
@@ -107,18 +108,9 @@ func (c *Cluster) reachable(ctx context.Context) error {
 func (c *Cluster) Changes(ctx context.Context) <-chan struct{} {
 	changes := make(chan struct{}, 1)
 	for _, r := range resources {
-		if r.use != watched {
-			continue
+		if r.use == watched {
+			go wait.UntilWithContext(ctx, func(ctx context.Context) { c.watch(ctx, r.uri, changes) }, rewatchInterval)
 		}
-		go func() {
-			for ctx.Err() == nil {
-				c.watch(ctx, r.uri, changes)
-				select {
-				case <-ctx.Done():
-				case <-time.After(rewatchInterval):
-				}
-			}
-		}()
 	}
 	return changes
 }

@@ -8,17 +8,13 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/client-go/util/exec"
-	"k8s.io/streaming/pkg/httpstream"
 )
 
 const (
@@ -94,35 +90,12 @@ func choose(answers []answer, pods []corev1.Pod) (best answer, endpoints []strin
 func (c *Cluster) etcdctl(ctx context.Context, pod string, endpoints []string, command string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, execTimeout+time.Duration(len(endpoints))*endpointTimeout)
 	defer cancel()
-	request := c.request(etcdCore + "pods/" + pod + "/exec?container=etcdctl&stdout=true&stderr=true")
 	// etcdctl refuses the flag --endpoints if the pod sets the variable.
 	words := []string{"env", "ETCDCTL_ENDPOINTS=" + strings.Join(endpoints, ","), "etcdctl"}
-	for _, word := range slices.Concat(words, strings.Split(command, "_"), []string{"-w", "json"}) {
-		request.Param("command", word)
-	}
-	executor, err := c.executor(request.URL())
-	if err != nil {
-		return nil, fmt.Errorf("run etcdctl in %s: %w", pod, err)
-	}
 	var stdout bytes.Buffer
-	err = executor.StreamWithContext(ctx, remotecommand.StreamOptions{Stdout: &stdout, Stderr: io.Discard})
+	err := c.Exec(ctx, pod, "etcdctl", slices.Concat(words, strings.Split(command, "_"), []string{"-w", "json"}), &stdout, io.Discard)
 	if exit := (exec.CodeExitError{}); err != nil && !errors.As(err, &exit) {
 		return nil, fmt.Errorf("run etcdctl in %s: %w", pod, err)
 	}
 	return stdout.Bytes(), nil
-}
-
-// executor uses WebSockets, and SPDY where the API server or a proxy has none, as kubectl does.
-func (c *Cluster) executor(at *url.URL) (remotecommand.Executor, error) {
-	websocket, err := remotecommand.NewWebSocketExecutor(c.config, http.MethodGet, at.String())
-	if err != nil {
-		return nil, err
-	}
-	spdy, err := remotecommand.NewSPDYExecutor(c.config, http.MethodPost, at)
-	if err != nil {
-		return nil, err
-	}
-	return remotecommand.NewFallbackExecutor(websocket, spdy, func(err error) bool {
-		return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err)
-	})
 }

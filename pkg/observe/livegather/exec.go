@@ -3,8 +3,10 @@ package livegather
 import (
 	"context"
 	"io"
+	"net/http"
 
 	"k8s.io/client-go/tools/remotecommand"
+	"k8s.io/streaming/pkg/httpstream"
 )
 
 // Exec runs a command in a container of a pod in openshift-etcd. It fails if the command does.
@@ -13,7 +15,18 @@ func (c *Cluster) Exec(ctx context.Context, pod, container string, command []str
 	for _, word := range command {
 		request.Param("command", word)
 	}
-	executor, err := c.executor(request.URL())
+	// As kubectl does, it uses WebSockets, and SPDY where the API server or a proxy has none.
+	websocket, err := remotecommand.NewWebSocketExecutor(c.config, http.MethodGet, request.URL().String())
+	if err != nil {
+		return err
+	}
+	spdy, err := remotecommand.NewSPDYExecutor(c.config, http.MethodPost, request.URL())
+	if err != nil {
+		return err
+	}
+	executor, err := remotecommand.NewFallbackExecutor(websocket, spdy, func(err error) bool {
+		return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err)
+	})
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 )
 
 // ErrNotGathering: there is nothing of a must-gather or of `oc adm inspect` in what was given.
@@ -91,9 +93,5 @@ func (c *collector) choose() (*candidate, []string, error) {
 	if unread = slices.Compact(slices.DeleteFunc(unread, chosen.owns)); len(unread) == 0 {
 		return chosen, nil, nil
 	}
-	others := strings.Join(unread[:min(len(unread), 3)], ", ")
-	if len(unread) > 3 {
-		others += fmt.Sprintf(" and %d more", len(unread)-3)
-	}
-	return chosen, []string{"Not read, because only one gather is read at a time: " + others + "."}, nil
+	return chosen, []string{"Not read, because only one gather is read at a time: " + keyspace.Some(unread, 3) + "."}, nil
 }

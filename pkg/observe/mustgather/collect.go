@@ -8,9 +8,9 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/internal/progress"
 	"github.com/openshift/cluster-etcd-operator/internal/unpack"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/etcdlog"
 )
@@ -58,7 +58,7 @@ type collector struct {
 	buffer      bytes.Buffer
 	objectBytes int
 	// logBytes is for the progress line.
-	logBytes atomic.Int64
+	logBytes progress.Counter
 }
 
 func newCollector() *collector {
@@ -186,7 +186,7 @@ func (c *collector) readLog(g *candidate, name string, from *unpack.File) error 
 		return err
 	}
 	defer func() { _ = in.Close() }()
-	return g.readLog(name, io.TeeReader(in, counter{&c.logBytes}))
+	return g.readLog(name, io.TeeReader(in, &c.logBytes))
 }
 
 func (g *candidate) readLog(name string, in io.Reader) error {
@@ -198,11 +198,4 @@ func (g *candidate) readLog(name string, in io.Reader) error {
 	// oc fetches a log again as NAME.insecure.log after an error, and the kubelet keeps a log while it compresses it.
 	original := strings.NewReplacer(".insecure", "", ".gz", "", ".tmp", "").Replace(path.Base(name))
 	return g.logs[member].Read(original, in)
-}
-
-type counter struct{ bytes *atomic.Int64 }
-
-func (c counter) Write(p []byte) (int, error) {
-	c.bytes.Add(int64(len(p)))
-	return len(p), nil
 }

@@ -2,6 +2,7 @@ package mustgather
 
 import (
 	"cmp"
+	"crypto/x509"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -152,18 +153,13 @@ func (g *gathering) certificates(configMaps []corev1.ConfigMap) []diagnosis.Cert
 	// Without a signer's Secret, the CA in its bundle that lasts longest stands for it. Older ones may have expired.
 	signers := map[string]string{"etcd-ca-bundle": "etcd-signer", "etcd-metrics-ca-bundle": "etcd-metric-signer"}
 	for _, configMap := range configMaps {
-		signer := diagnosis.Certificate{Name: signers[configMap.Name]}
-		if signer.Name == "" || slices.ContainsFunc(all, func(c diagnosis.Certificate) bool { return c.Name == signer.Name }) {
+		signer := signers[configMap.Name]
+		if signer == "" || slices.ContainsFunc(all, func(c diagnosis.Certificate) bool { return c.Name == signer }) {
 			continue
 		}
-		bundle, err := cert.ParseCertsPEM([]byte(configMap.Data["ca-bundle.crt"]))
-		for _, ca := range bundle {
-			if ca.NotAfter.After(signer.NotAfter) {
-				signer.NotBefore, signer.NotAfter = ca.NotBefore, ca.NotAfter
-			}
-		}
-		if err == nil {
-			all = append(all, signer)
+		if bundle, err := cert.ParseCertsPEM([]byte(configMap.Data["ca-bundle.crt"])); err == nil {
+			ca := slices.MaxFunc(bundle, func(a, b *x509.Certificate) int { return a.NotAfter.Compare(b.NotAfter) })
+			all = append(all, diagnosis.Certificate{Name: signer, NotBefore: ca.NotBefore, NotAfter: ca.NotAfter})
 		}
 	}
 	return all
@@ -187,7 +183,7 @@ func (g *gathering) alerts() []diagnosis.Alert {
 			name, labels, texts := a.Labels["alertname"], a.Labels, a.Annotations
 			found := diagnosis.Alert{
 				Name: name, Severity: labels["severity"], Subject: cmp.Or(labels["pod"], labels["node"], labels["instance"]),
-				Summary: cmp.Or(texts["summary"], texts["description"], texts["message"]), Since: later(a.ActiveAt, a.StartsAt).UTC(),
+				Summary: cmp.Or(texts["summary"], texts["description"], texts["message"]), Since: diagnosis.Later(a.ActiveAt, a.StartsAt).UTC(),
 			}
 			ofEtcd := strings.Contains(strings.ToLower(name), "etcd") || strings.HasPrefix(labels["namespace"], "openshift-etcd")
 			if ofEtcd && cmp.Or(a.State, "firing") == "firing" && !slices.Contains(firing, found) {

@@ -289,6 +289,12 @@ func list[T any](g *gathering, part string, items []T) observe.List[T] {
 	return observe.Listed(items)
 }
 
+// divide is list for the items of the control plane, and for the others.
+func divide[T any](g *gathering, part string, items []T, ofControlPlane func(T) bool) (own, others observe.List[T]) {
+	own = list(g, part, slices.DeleteFunc(slices.Clone(items), func(item T) bool { return !ofControlPlane(item) }))
+	return own, list(g, part, slices.DeleteFunc(items, ofControlPlane))
+}
+
 // object is absent for certain only when a list of all has been read and does not have it.
 func object[T any, P interface {
 	*T
@@ -328,22 +334,10 @@ func (g *gathering) objects() observe.Objects {
 		o.Pods.Complete = facts.Unknown
 	}
 	nodes, machines := decode[corev1.Node](g, "Node"), decode[machinev1beta1.Machine](g, "Machine")
-	o.Nodes, o.OtherNodes = list(g, "Node", []corev1.Node{}), list(g, "Node", []corev1.Node{})
-	for _, n := range nodes {
-		into := &o.OtherNodes.Items
-		if observe.IsControlPlaneNode(n.Labels) {
-			into = &o.Nodes.Items
-		}
-		*into = append(*into, n)
-	}
-	o.Machines, o.OtherMachines = list(g, "Machine", []machinev1beta1.Machine{}), list(g, "Machine", []machinev1beta1.Machine{})
-	for _, m := range machines {
-		into := &o.OtherMachines.Items
-		if observe.IsControlPlaneMachine(m.Labels) {
-			into = &o.Machines.Items
-		}
-		*into = append(*into, m)
-	}
+	o.Nodes, o.OtherNodes = divide(g, "Node", nodes, func(n corev1.Node) bool { return observe.IsControlPlaneNode(n.Labels) })
+	o.Machines, o.OtherMachines = divide(g, "Machine", machines, func(m machinev1beta1.Machine) bool {
+		return observe.IsControlPlaneMachine(m.Labels)
+	})
 	o.ClusterAPIMachines = g.clusterAPI(o.Machines.Items)
 	if g.absent("Machine") && !g.insights {
 		// The capability alone decides whether there is a Machine API (rule R2).
@@ -414,17 +408,7 @@ func (g *gathering) where(part string) string {
 
 // insightsPlace is empty unless this is an Insights archive, and those have the part.
 func (g *gathering) insightsPlace(part string) string {
-	if i := slices.IndexFunc(insightsPlaces, func(p place) bool { return p.part == part }); g.insights && i >= 0 {
-		return insightsPlaces[i].place
-	}
-	return ""
-}
-
-func later(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
+	return facts.First(insightsPlaces, func(p place) bool { return g.insights && p.part == part }).place
 }
 
 // longestRun is how long a gather may take. Older times are of earlier runs into the same directory.
@@ -433,7 +417,7 @@ const longestRun = 6 * time.Hour
 // lastRun returns when the last gather ended, and how long it took.
 func lastRun(times []time.Time) (end time.Time, took time.Duration) {
 	for _, at := range times {
-		end = later(end, at)
+		end = diagnosis.Later(end, at)
 	}
 	for _, at := range times {
 		if before := end.Sub(at); before <= longestRun {

@@ -132,14 +132,9 @@ func (c *offsiteSettings) write(ctx context.Context, present *corev1.Secret, dat
 	if err := c.MayWrite(ctx); err != nil {
 		return err
 	}
-	if present == nil {
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: offsite.HostsSecret}, Data: data}
-		_, err = c.Core.Secrets(namespace).Create(ctx, secret, metav1.CreateOptions{FieldManager: OffsiteName})
-		return err
-	}
-	secret := present.DeepCopy()
+	secret := cmp.Or(present.DeepCopy(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: offsite.HostsSecret}})
 	secret.Data = data
-	_, err = c.Core.Secrets(namespace).Update(ctx, secret, metav1.UpdateOptions{FieldManager: OffsiteName})
+	_, err = pass.Put(ctx, c.Core.Secrets(namespace), secret, present != nil, OffsiteName)
 	return err
 }
 

@@ -193,11 +193,9 @@ func (r *reconciler) formerAddresses(l *leaf) (addresses []string) {
 	if l.node == "" {
 		return nil
 	}
-	if secret := r.secrets[l.secret]; secret != nil {
-		if present, err := crypto.CertsFromPEM(secret.Data[corev1.TLSCertKey]); err == nil {
-			for _, address := range present[0].IPAddresses {
-				addresses = append(addresses, address.String())
-			}
+	if present := r.leafIn(l.secret); present != nil {
+		for _, address := range present.IPAddresses {
+			addresses = append(addresses, address.String())
 		}
 	}
 	for _, m := range r.etcd.Members {
@@ -363,7 +361,7 @@ func (r *reconciler) forget(ctx context.Context) {
 		}
 		// The Node may only have lost its label.
 		if _, err := r.core.Nodes().Get(ctx, node, metav1.GetOptions{}); apierrors.IsNotFound(err) {
-			r.Fail(r.remove(ctx, secret))
+			r.Fail(r.remove(ctx, secret, r.core.Secrets(namespace).Delete))
 		} else if err != nil {
 			r.Fail(fmt.Errorf("check whether Node %s is gone: %w", node, err))
 		}

@@ -72,13 +72,8 @@ func (r *reconciler) finishRestore(ctx context.Context) {
 	if r.restored == nil || r.restoreIsTrusted < len(authorities) || len(r.Errors) > 0 {
 		return
 	}
-	if err := r.MayWrite(ctx); err != nil {
+	if err := r.remove(ctx, r.restored, r.core.ConfigMaps(namespace).Delete); err != nil {
 		r.Fail(err)
-		return
-	}
-	unchanged := &metav1.Preconditions{UID: &r.restored.UID, ResourceVersion: &r.restored.ResourceVersion}
-	if err := r.core.ConfigMaps(namespace).Delete(ctx, r.restored.Name, metav1.DeleteOptions{Preconditions: unchanged}); err != nil {
-		r.Fail(failed("delete", r.restored, err))
 		return
 	}
 	r.Recorder.Event("EtcdRestoredCAsTrusted", "The CAs of the backup and of the hosts are trusted; hosts now get the restored certificates")

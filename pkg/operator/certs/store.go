@@ -58,20 +58,23 @@ func (r *reconciler) copies(ctx context.Context) {
 	for a, destinations := range bundleCopies {
 		for _, to := range destinations {
 			wanted := r.complete[a.key]
-			r.copyConfigMap(ctx, to, func(stored map[string]string) map[string]string {
+			_, err := r.WriteConfigMap(ctx, r.core.ConfigMaps(to.namespace), to.name, Name, func(stored map[string]string) (map[string]string, error) {
 				if to.namespace == configNamespace && !ready {
 					wanted = r.withoutNewest(stored[bundleKey], wanted)
 				}
 				if wanted == "" || sameCAs(stored[bundleKey], wanted) {
-					return nil
+					return nil, nil
 				}
-				return map[string]string{bundleKey: wanted}
+				return map[string]string{bundleKey: wanted}, nil
 			})
+			r.Fail(err)
 		}
 	}
 	source, err := r.core.ConfigMaps(systemNamespace).Get(ctx, installConfig, metav1.GetOptions{})
 	if err == nil {
-		r.copyConfigMap(ctx, destination{namespace, installConfig}, func(map[string]string) map[string]string { return source.Data })
+		_, err := r.WriteConfigMap(ctx, r.core.ConfigMaps(namespace), installConfig, Name,
+			func(map[string]string) (map[string]string, error) { return source.Data, nil })
+		r.Fail(err)
 	} else if !apierrors.IsNotFound(err) {
 		r.Fail(fmt.Errorf("read ConfigMap %s: %w", installConfig, err))
 	}
@@ -90,13 +93,6 @@ func (r *reconciler) withoutNewest(stored, bundle string) string {
 	text, err := crypto.EncodeCertificates(wanted...)
 	r.Fail(err)
 	return string(text)
-}
-
-func (r *reconciler) copyConfigMap(ctx context.Context, to destination, data func(stored map[string]string) map[string]string) {
-	_, err := r.WriteConfigMap(ctx, r.core.ConfigMaps(to.namespace), to.name, Name, func(stored map[string]string) (map[string]string, error) {
-		return data(stored), nil
-	})
-	r.Fail(err)
 }
 
 func (r *reconciler) copySecret(ctx context.Context, source *corev1.Secret, to string) error {
@@ -140,7 +136,7 @@ func (r *reconciler) save(ctx context.Context, wanted *corev1.Secret) (saved boo
 	}
 	if stored != nil && stored.Type != wanted.Type {
 		// The API server never changes the type of a Secret.
-		if err := r.remove(ctx, stored); err != nil {
+		if err := r.remove(ctx, stored, r.core.Secrets(namespace).Delete); err != nil {
 			r.Fail(err)
 			return false
 		}
@@ -158,34 +154,25 @@ func (r *reconciler) save(ctx context.Context, wanted *corev1.Secret) (saved boo
 }
 
 // remove deletes a Secret, unless somebody changed it since it was read.
-func (r *reconciler) remove(ctx context.Context, secret *corev1.Secret) error {
+func (r *reconciler) remove(ctx context.Context, object metav1.Object,
+	del func(context.Context, string, metav1.DeleteOptions) error) error {
 	if err := r.MayWrite(ctx); err != nil {
 		return err
 	}
-	unchanged := &metav1.Preconditions{UID: &secret.UID, ResourceVersion: &secret.ResourceVersion}
-	if err := r.core.Secrets(namespace).Delete(ctx, secret.Name, metav1.DeleteOptions{Preconditions: unchanged}); err != nil {
-		return failed("delete", secret, err)
+	unchanged := &metav1.Preconditions{UID: new(object.GetUID()), ResourceVersion: new(object.GetResourceVersion())}
+	if err := del(ctx, object.GetName(), metav1.DeleteOptions{Preconditions: unchanged}); err != nil {
+		return failed("delete", object, err)
 	}
 	return nil
 }
 
-type objects[T any] interface {
-	Create(context.Context, T, metav1.CreateOptions) (T, error)
-	Update(context.Context, T, metav1.UpdateOptions) (T, error)
-}
-
 // put writes an object. One that was read carries its resourceVersion, so the API server refuses the write if somebody else
 // wrote since.
-func put[T metav1.Object](ctx context.Context, o *pass.Operator, to objects[T], wanted T) (written T, err error) {
+func put[T metav1.Object](ctx context.Context, o *pass.Operator, to pass.Writer[T], wanted T) (written T, err error) {
 	if err := o.MayWrite(ctx); err != nil {
 		return written, err
 	}
-	if wanted.GetResourceVersion() == "" {
-		written, err = to.Create(ctx, wanted, metav1.CreateOptions{FieldManager: Name})
-	} else {
-		written, err = to.Update(ctx, wanted, metav1.UpdateOptions{FieldManager: Name})
-	}
-	if err != nil {
+	if written, err = pass.Put(ctx, to, wanted, wanted.GetResourceVersion() != "", Name); err != nil {
 		return written, failed("write", wanted, err)
 	}
 	klog.FromContext(ctx).Info("Certificates written", "namespace", wanted.GetNamespace(), "name", wanted.GetName())

@@ -67,11 +67,7 @@ func (m *Memory) imageIn(revision int) string {
 }
 
 func imageOf(pod *corev1.Pod) string {
-	i := slices.IndexFunc(pod.Spec.Containers, func(c corev1.Container) bool { return c.Name == "etcd" })
-	if i < 0 {
-		return ""
-	}
-	return pod.Spec.Containers[i].Image
+	return facts.First(pod.Spec.Containers, func(c corev1.Container) bool { return c.Name == "etcd" }).Image
 }
 
 // begin reports whether the voters are to be compared now. If so, end must follow.

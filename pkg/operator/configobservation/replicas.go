@@ -45,13 +45,8 @@ func readReplicas(l listers) (int, error) {
 
 // previous returns the value observed before, 0 when there is none that can be used.
 func previous(existing map[string]any) int {
-	raw, err := json.Marshal(existing)
-	if err != nil {
-		return 0
-	}
-	n, err := replicas.ParseObservedConfig(raw)
-	if err != nil {
-		return 0
-	}
+	// What cannot be read counts as 0.
+	raw, _ := json.Marshal(existing)
+	n, _ := replicas.ParseObservedConfig(raw)
 	return n
 }

@@ -74,12 +74,8 @@ func (c *controller) ensure(ctx context.Context, p *pass.Pass) (wrote bool, err 
 	if p.Membership.Endpoints.Stay {
 		return false, nil
 	}
-	members := make([]etcdclient.Member, len(p.Etcd.Members))
-	for i, m := range p.Etcd.Members {
-		members[i] = etcdclient.Member{ID: m.ID, Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.Learner}
-	}
 	leaves := p.Membership.Endpoints.Without
-	wanted, err := addresses(members, leaves)
+	wanted, err := addresses(p.Etcd.Members, leaves)
 	seen := p.Objects.Endpoints
 	if err != nil || wanted == nil {
 		return false, err

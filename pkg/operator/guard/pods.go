@@ -105,14 +105,11 @@ func (c *controller) delete(ctx context.Context, pod *corev1.Pod, verdict guard.
 
 // probeAddress returns where etcd on a node answers its guard's probe.
 func probeAddress(s *facts.Snapshot, name facts.NodeName) (string, error) {
-	for i := range s.Nodes {
-		switch node := &s.Nodes[i]; {
-		case node.Name != name:
-		case node.PeerAddress.IsValid():
-			return node.PeerAddress.String(), nil
-		case len(node.Addresses) > 0:
-			return node.Addresses[0].String(), nil
-		}
+	switch node := facts.First(s.Nodes, func(n facts.Node) bool { return n.Name == name }); {
+	case node.PeerAddress.IsValid():
+		return node.PeerAddress.String(), nil
+	case len(node.Addresses) > 0:
+		return node.Addresses[0].String(), nil
 	}
 	return "", fmt.Errorf("create the guard of Node %s: status.addresses has no valid InternalIP for the readiness probe; check the kubelet or the cloud controller", name)
 }

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -14,6 +15,8 @@ import (
 	// It times what is taken from each controller's queue.
 	_ "k8s.io/component-base/metrics/prometheus/workqueue"
 	"k8s.io/utils/clock"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // Limit is how long one pass or one sync may take. Everything that they wait for has deadlines of seconds.
@@ -65,18 +68,14 @@ func (c *Check) Name() string { return "stuck" }
 
 // Check implements healthz.HealthChecker. The error names everything that is stuck.
 func (c *Check) Check(*http.Request) error {
-	var stuck []string
-	if err := c.checkLoop(); err != nil {
-		stuck = append(stuck, err.Error())
-	}
-	stuck = append(stuck, c.stuckQueues()...)
+	stuck := append(c.stuckLoop(), c.stuckQueues()...)
 	if len(stuck) == 0 {
 		return nil
 	}
 	return errors.New(strings.Join(stuck, "; "))
 }
 
-func (c *Check) checkLoop() error {
+func (c *Check) stuckLoop() []string {
 	c.mu.Lock()
 	loop, last := c.loop, c.since
 	c.mu.Unlock()
@@ -87,7 +86,7 @@ func (c *Check) checkLoop() error {
 		last = finished
 	}
 	if idle := c.config.Clock.Since(last); idle > Limit {
-		return fmt.Errorf("no pass has finished for %s", idle.Round(time.Second))
+		return []string{"no pass has finished for " + idle.Round(time.Second).String()}
 	}
 	return nil
 }
@@ -113,10 +112,6 @@ func (c *Check) stuckQueues() []string {
 }
 
 func queueOf(m *dto.Metric) string {
-	for _, label := range m.GetLabel() {
-		if label.GetName() == "name" {
-			return label.GetValue()
-		}
-	}
-	return "without a name"
+name := facts.First(m.GetLabel(), func(label *dto.LabelPair) bool { return label.GetName() == "name" })
+return cmp.Or(name.GetValue(), "without a name")
 }

@@ -54,7 +54,7 @@ func (w *planner) restartMoved(s *facts.Snapshot) {
 		case w.isStuck(pod) && name == w.restartPod(), !isUnfinished(pod) && !status.InFlight() && !(moved && status.RestartTried):
 			w.Delete = append(w.Delete, name)
 		case status.InFlight():
-			w.passAt(w.now.Add(judgeAgain))
+			passBy(&w.next, w.now.Add(judgeAgain))
 		}
 	}
 }

@@ -32,15 +32,11 @@ const (
 // bringBinary brings this operator's build of etcd-member to the first host that lacks it and may take it (rule R13.11). No
 // other host is touched until that one has it, so a build that fails its smoke test goes no further.
 func (c *controller) bringBinary(ctx context.Context, p *pass.Pass, r *pass.Result) {
-	pods, err := c.AllPods.Pods(namespace).List(labels.Everything())
-	if err != nil {
-		r.Fail(fmt.Errorf("list pods: %w", err))
-		return
-	}
+	pods, _ := c.AllPods.Pods(namespace).List(labels.Everything()) // Listing a cache cannot fail.
 	pods = slices.DeleteFunc(pods, func(pod *corev1.Pod) bool { return !bringsBinary(pod) })
 	view := facts.NewView(&p.Snapshot)
 	if c.binaryUnderWay(ctx, view, pods, r) {
-		passBy(r, c.Clock.Now().Add(judgeAgain))
+		passBy(&r.Next, c.Clock.Now().Add(judgeAgain))
 		return
 	}
 	i := slices.IndexFunc(view.SortedNodes, func(node *facts.Node) bool {
@@ -104,7 +100,7 @@ func (c *controller) clearBinaryPod(ctx context.Context, pod *corev1.Pod, r *pas
 			"see `oc logs -n %s %s --all-containers`: %s",
 			pod.Spec.NodeName, namespace, pod.Name, strings.Join(observe.LastWords(pod), "; ")))
 		if later := observe.FinishedAt(pod).Add(installLimit); c.Clock.Now().Before(later) {
-			passBy(r, later)
+			passBy(&r.Next, later)
 			return
 		}
 	}

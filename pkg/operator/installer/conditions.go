@@ -13,23 +13,17 @@ import (
 
 // conditions are those of library-go's installer controller, word for word: alerts and tests look for them.
 func conditions(statuses []operatorv1.NodeStatus, latest int32) []operatorv1.OperatorCondition {
-	available, progressing, failing := 0, 0, 0
+	failing := 0
 	at, errors := map[int32]int{}, []string(nil)
 	for _, s := range statuses {
 		at[s.CurrentRevision]++
-		if s.CurrentRevision != 0 {
-			available++
-		}
-		if s.CurrentRevision == latest {
-			continue
-		}
-		progressing++
 		// library-go compares with the target. A node without a voter has none, and one that failed has none either.
-		if s.LastFailedRevision == latest && latest != 0 {
+		if s.CurrentRevision != latest && s.LastFailedRevision == latest && latest != 0 {
 			failing++
 			errors = append(errors, s.LastFailedRevisionErrors...)
 		}
 	}
+	available, progressing := len(statuses)-at[0], len(statuses)-at[latest]
 	var parts []string
 	for _, revision := range slices.Sorted(maps.Keys(at)) {
 		nodes := "node is"

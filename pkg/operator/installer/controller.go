@@ -82,7 +82,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	r.Next = first.next
 	for _, s := range p.Snapshot.NodeStatuses {
 		if !s.ManifestHeldUntil.IsZero() {
-			passBy(&r, s.ManifestHeldUntil)
+			passBy(&r.Next, s.ManifestHeldUntil)
 		}
 	}
 	if !isDone(&p.Objects.Etcd.Value.Status.StaticPodOperatorStatus, &first) {
@@ -119,9 +119,9 @@ func (c *controller) confirmAndCarryOut(ctx context.Context, p *pass.Pass, first
 }
 
 // passBy asks for a pass no later than t.
-func passBy(r *pass.Result, t time.Time) {
-	if r.Next.IsZero() || t.Before(r.Next) {
-		r.Next = t
+func passBy(next *time.Time, t time.Time) {
+	if next.IsZero() || t.Before(*next) {
+		*next = t
 	}
 }
 

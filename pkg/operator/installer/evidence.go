@@ -2,12 +2,12 @@ package installer
 
 import (
 	"encoding/json"
-	"slices"
 	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -31,7 +31,7 @@ func (c *controller) noteMemberList(p *pass.Pass, r *pass.Result) {
 		c.listUnknownSince = now
 	}
 	if end := c.listUnknownSince.Add(listGrace); now.Before(end) {
-		passBy(r, end)
+		passBy(&r.Next, end)
 	}
 }
 
@@ -60,9 +60,5 @@ func clusterID(p *pass.Pass) string {
 }
 
 func nodeUID(p *pass.Pass, name string) string {
-	nodes := p.Objects.Nodes.Items
-	if i := slices.IndexFunc(nodes, func(n corev1.Node) bool { return n.Name == name }); i >= 0 {
-		return string(nodes[i].UID)
-	}
-	return ""
+	return string(facts.First(p.Objects.Nodes.Items, func(n corev1.Node) bool { return n.Name == name }).UID)
 }

@@ -41,11 +41,7 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 	if _, err := c.ConfigMaps.ConfigMaps(namespace).Get(restoredCAs); err == nil {
 		return
 	}
-	pods, err := c.AllPods.Pods(namespace).List(labels.Everything())
-	if err != nil {
-		r.Fail(fmt.Errorf("list pods: %w", err))
-		return
-	}
+	pods, _ := c.AllPods.Pods(namespace).List(labels.Everything()) // Listing a cache cannot fail.
 	// A pod on a node that is lost may never end.
 	view := facts.NewView(&p.Snapshot)
 	pods = slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
@@ -56,7 +52,7 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 		return (isUnfinished(pod) || pod.DeletionTimestamp != nil) && c.Clock.Since(pod.CreationTimestamp.Time) < installLimit
 	}) {
 		// These pods are no facts of a pass, so their end triggers none.
-		passBy(r, c.Clock.Now().Add(judgeAgain))
+		passBy(&r.Next, c.Clock.Now().Add(judgeAgain))
 		return
 	}
 	for i := range p.Snapshot.Nodes {
@@ -84,13 +80,13 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 			// Other files are tried at once: after a change of address, the old ones were what failed.
 			same := pods[i].Annotations[filesAnnotation] == wanted.Annotations[filesAnnotation]
 			if later := observe.FinishedAt(pods[i]).Add(retryFiles); same && c.Clock.Now().Before(later) {
-				passBy(r, later)
+				passBy(&r.Next, later)
 				continue
 			}
 		}
 		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Name == filesName(wanted) && pod.DeletionTimestamp != nil }) {
 			// Deleting it again would only write another event.
-			passBy(r, c.Clock.Now().Add(judgeAgain))
+			passBy(&r.Next, c.Clock.Now().Add(judgeAgain))
 			return
 		}
 		err = c.replace(ctx, wanted)

@@ -123,7 +123,7 @@ func (w *planner) staysDown(s *operatorv1.NodeStatus) bool {
 		return false
 	}
 	if late := observe.FinishedAt(pod).Add(startLimit); w.now.Before(late) {
-		w.passAt(late)
+		passBy(&w.next, late)
 		return false
 	}
 	return true
@@ -136,11 +136,8 @@ func (w *planner) isStuck(pod *corev1.Pod) bool {
 }
 
 // permission is what the core says about a node; the zero value: the node needs no install.
-func (w *planner) permission(node string) (permission rollout.NodePermission) {
-	if i := slices.IndexFunc(w.rollout.Install, func(p rollout.NodePermission) bool { return string(p.Node) == node }); i >= 0 {
-		permission = w.rollout.Install[i]
-	}
-	return permission
+func (w *planner) permission(node string) rollout.NodePermission {
+	return facts.First(w.rollout.Install, func(p rollout.NodePermission) bool { return string(p.Node) == node })
 }
 
 // install takes the next step towards the latest revision on a node, if the core allows it.
@@ -150,7 +147,7 @@ func (w *planner) install(s *operatorv1.NodeStatus) {
 		return
 	}
 	if until := observe.InstallPausedUntil(s, w.latest, w.now); w.now.Before(until) {
-		w.passAt(until)
+		passBy(&w.next, until)
 		return
 	}
 	switch permission.Answer {
@@ -179,10 +176,10 @@ func (w *planner) install(s *operatorv1.NodeStatus) {
 		down := permission.Reason == reason.VoterIsDownAnyway
 		w.Create = append(w.Create, installerPod{Node: s.NodeName, Revision: w.latest, Name: name, Down: down, Permit: permission.Permit})
 	case isUnfinished(pod):
-		w.passAt(w.now.Add(judgeAgain))
+		passBy(&w.next, w.now.Add(judgeAgain))
 	case hasSucceeded(pod) && !isFormer(w.pod("etcd-"+s.NodeName), pod):
 		if late := observe.FinishedAt(pod).Add(startLimit); w.now.Before(late) {
-			w.passAt(late)
+			passBy(&w.next, late)
 		} else if pod.DeletionTimestamp == nil {
 			w.Delete = append(w.Delete, name)
 		}
@@ -206,7 +203,7 @@ func (w *planner) isReplacing(s *operatorv1.NodeStatus) bool {
 		return false
 	}
 	late := observe.FinishedAt(pod).Add(startLimit)
-	w.passAt(late)
+	passBy(&w.next, late)
 	return w.now.Before(late)
 }
 
@@ -255,7 +252,7 @@ func (w *planner) isFinishing(installer *corev1.Pod) bool {
 	if started.Before(&installer.CreationTimestamp) || !w.now.Before(late) {
 		return false
 	}
-	w.passAt(late)
+	passBy(&w.next, late)
 	return true
 }
 
@@ -263,17 +260,8 @@ func (w *planner) say(about, format string, arguments ...any) {
 	w.Events = append(w.Events, event{about, fmt.Sprintf(format, arguments...)})
 }
 
-func (w *planner) passAt(t time.Time) {
-	if w.next.IsZero() || t.Before(w.next) {
-		w.next = t
-	}
-}
-
 func (w *planner) pod(name string) *corev1.Pod {
-	if i := slices.IndexFunc(w.pods, func(p corev1.Pod) bool { return p.Name == name }); i >= 0 {
-		return &w.pods[i]
-	}
-	return nil
+	return facts.Find(w.pods, func(p corev1.Pod) bool { return p.Name == name })
 }
 
 // runningRevision is that of the static pod that a node's kubelet reports; 0 for none.

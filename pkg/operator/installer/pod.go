@@ -108,11 +108,10 @@ func (c *controller) fillTrial(pod *corev1.Pod, revision string) error {
 	if err != nil {
 		return fmt.Errorf("read key %s of ConfigMap %s: %w", podKey, name, err)
 	}
-	i := slices.IndexFunc(installed.Spec.Containers, func(c corev1.Container) bool { return c.Name == "etcd" })
-	if i < 0 {
+	etcd := facts.Find(installed.Spec.Containers, func(c corev1.Container) bool { return c.Name == "etcd" })
+	if etcd == nil {
 		return fmt.Errorf("read key %s of ConfigMap %s: it has no etcd container", podKey, name)
 	}
-	etcd := &installed.Spec.Containers[i]
 	trial := &pod.Spec.InitContainers[1]
 	trial.Image, trial.Env = etcd.Image, etcd.Env
 	trial.Args = etcd.Args[slices.Index(etcd.Args, "--")+1:]

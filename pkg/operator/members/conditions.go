@@ -119,21 +119,19 @@ func isStarting(view *facts.View, m *facts.HostedMember) bool {
 func unreadConditions(p *pass.Pass, known []operatorv1.OperatorCondition, tooLong bool) []operatorv1.OperatorCondition {
 	message := pass.Sentence(listIsUnknown)
 	conditions := slices.Clone(known)
-	if len(conditions) == 0 || tooLong {
-		conditions = nil
-		for _, name := range []string{available, degraded, progressing} {
-			conditions = append(conditions, operatorv1.OperatorCondition{
-				Type: name, Status: operatorv1.ConditionUnknown, Reason: string(reason.MemberListUnknown), Message: message,
-			})
+	unread := func(name string) operatorv1.OperatorCondition {
+		return operatorv1.OperatorCondition{
+			Type: name, Status: operatorv1.ConditionUnknown, Reason: string(reason.MemberListUnknown), Message: message,
 		}
+	}
+	if len(conditions) == 0 || tooLong {
+		conditions = []operatorv1.OperatorCondition{unread(available), unread(degraded), unread(progressing)}
 	}
 	switch said := etcdclient.CannotServe(errors.Join(p.Faults...)); {
 	case said >= facts.Quorum(len(p.Endpoints)):
 		conditions[0] = operatorv1.OperatorCondition{Type: available, Status: operatorv1.ConditionFalse, Reason: noQuorum, Message: message}
 	case said > 0:
-		conditions[0] = operatorv1.OperatorCondition{
-			Type: available, Status: operatorv1.ConditionUnknown, Reason: string(reason.MemberListUnknown), Message: message,
-		}
+		conditions[0] = unread(available)
 	}
 	return conditions
 }

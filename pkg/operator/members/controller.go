@@ -47,7 +47,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	if !r.Unread {
 		c.updateLinks(facts.NewView(s))
 		r.Fail(c.PublishConfigMap(ctx, c.configMaps, configMap, Name, func(published map[string]string) (map[string]string, error) {
-			return table(s, c.links.broken, published)
+			return table(s, c.links.broken, published), nil
 		}))
 	}
 	return r

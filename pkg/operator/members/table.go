@@ -3,7 +3,6 @@ package members
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -35,7 +34,7 @@ type row struct {
 
 // table returns the data of the ConfigMap: key is the member's id in hexadecimal. A database size stays as it was published
 // until it differs by more than a tenth and more than 16 MiB, so that a cluster at rest writes nothing.
-func table(s *facts.Snapshot, broken []facts.Link, published map[string]string) (map[string]string, error) {
+func table(s *facts.Snapshot, broken []facts.Link, published map[string]string) map[string]string {
 	data := make(map[string]string, len(s.Members))
 	for _, m := range facts.NewView(s).SortedMembers {
 		r := rowOf(m)
@@ -50,13 +49,10 @@ func table(s *facts.Snapshot, broken []facts.Link, published map[string]string) 
 			r.DatabaseMiB = settle(r.DatabaseMiB, before.DatabaseMiB)
 			r.Version = cmp.Or(r.Version, before.Version)
 		}
-		text, err := json.Marshal(r)
-		if err != nil {
-			return nil, fmt.Errorf("encode member %s: %w", m.ID, err)
-		}
+		text, _ := json.Marshal(r) // Strings and numbers always encode.
 		data[m.ID.String()] = string(text)
 	}
-	return data, nil
+	return data
 }
 
 func rowOf(m *facts.HostedMember) row {

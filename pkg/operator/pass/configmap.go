@@ -40,12 +40,7 @@ func (o *Operator) WriteConfigMap(ctx context.Context, configMaps corev1client.C
 		return false, err
 	}
 	live.Data = data
-	if missing {
-		_, err = configMaps.Create(ctx, live, metav1.CreateOptions{FieldManager: manager})
-	} else {
-		_, err = configMaps.Update(ctx, live, metav1.UpdateOptions{FieldManager: manager})
-	}
-	if err != nil {
+	if _, err := Put(ctx, configMaps, live, !missing, manager); err != nil {
 		return false, fmt.Errorf("write ConfigMap %s: %w", name, err)
 	}
 	klog.FromContext(ctx).Info("ConfigMap written", "name", name)
@@ -64,4 +59,18 @@ func (o *Operator) PublishConfigMap(ctx context.Context, configMaps corev1client
 	}
 	_, err := o.WriteConfigMap(ctx, configMaps, name, manager, wanted)
 	return err
+}
+
+// Writer is the client for one kind of object.
+type Writer[T any] interface {
+	Create(context.Context, T, metav1.CreateOptions) (T, error)
+	Update(context.Context, T, metav1.UpdateOptions) (T, error)
+}
+
+// Put updates an object that exists, and creates one that does not.
+func Put[T any](ctx context.Context, to Writer[T], object T, exists bool, manager string) (T, error) {
+	if exists {
+		return to.Update(ctx, object, metav1.UpdateOptions{FieldManager: manager})
+	}
+	return to.Create(ctx, object, metav1.CreateOptions{FieldManager: manager})
 }

@@ -1,7 +1,6 @@
 package revisions
 
 import (
-	"context"
 	"time"
 
 	configinformers "github.com/openshift/client-go/config/informers/externalversions/config/v1"
@@ -14,13 +13,9 @@ import (
 	"github.com/openshift/library-go/pkg/operator/staticpod/controller/staticpodstate"
 	"github.com/openshift/library-go/pkg/operator/status"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
-	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
-	corelisters "k8s.io/client-go/listers/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -56,14 +51,15 @@ func New(c Config) []factory.Controller {
 	operand := c.Operand.InformersFor(namespace)
 	pods, configMaps := operand.Core().V1().Pods(), operand.Core().V1().ConfigMaps()
 	cachedConfigMaps := v1helpers.CachedConfigMapGetter(c.Kubernetes.CoreV1(), c.Operand)
-	cachedPods := podGetter{c.Kubernetes.CoreV1(), pods.Lister()}
+	cachedPods := podGetter{PodsGetter: c.Kubernetes.CoreV1(), lister: pods.Lister()}
+	excusedPods := podGetter{PodsGetter: c.Kubernetes.CoreV1(), lister: pods.Lister(), excuseCreation: true}
 	arbiters := labels.SelectorFromSet(labels.Set{"node-role.kubernetes.io/arbiter": ""})
 	resource := c.Client.Informer()
 	return []factory.Controller{
 		pass.WhileManaged(c.Client, time.Minute, node.NewNodeController(instance, c.Client, c.Nodes, c.Recorder, arbiters)).
 			WithInformers(resource, c.Nodes.Core().V1().Nodes().Informer()).ToController("NodeController", c.Recorder),
 		pass.WhileManaged(c.Client, time.Minute, staticpodstate.NewStaticPodStateController(
-			instance, namespace, staticPod, instance, operand, c.Client, excuseCreation{cachedPods},
+			instance, namespace, staticPod, instance, operand, c.Client, excusedPods,
 			versions{c.Versions, c.Source, c.LatestHasPod}, c.Recorder)).
 			WithInformers(resource, pods.Informer()).ToController("StaticPodStateController", withoutTransitions{c.Recorder}),
 		pass.WhileManaged(c.Client, time.Minute, installerstate.NewInstallerStateController(
@@ -78,29 +74,6 @@ func New(c Config) []factory.Controller {
 			namespace, folders, []string{"etcd-member", "prune"}, cachedConfigMaps, cachedPods, c.Client, operand, c.Recorder)).
 			WithBareInformers(resource, configMaps.Informer()).ToController("PruneController", c.Recorder),
 	}
-}
-
-// podGetter reads pods of the operand from a cache. library-go asks for each of them whenever one changes.
-type podGetter struct {
-	corev1client.PodsGetter
-	lister corelisters.PodLister
-}
-
-func (g podGetter) Pods(namespace string) corev1client.PodInterface {
-	return podReader{g.PodsGetter.Pods(namespace), g.lister.Pods(namespace)}
-}
-
-type podReader struct {
-	corev1client.PodInterface
-	lister corelisters.PodNamespaceLister
-}
-
-func (r podReader) Get(_ context.Context, name string, _ metav1.GetOptions) (*corev1.Pod, error) {
-	pod, err := r.lister.Get(name)
-	if err != nil {
-		return nil, err
-	}
-	return pod.DeepCopy(), nil
 }
 
 // withoutTransitions drops the event that library-go emits on each sync while etcd is upgraded. OpenShift's tests fail an

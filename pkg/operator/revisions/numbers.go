@@ -53,10 +53,7 @@ func (c *revision) skipNumbers(ctx context.Context, p *pass.Pass) (skips bool, e
 	if err != nil {
 		return false, fmt.Errorf("find out whether the cluster was restored: %w", err)
 	}
-	all, err := c.Cached.List(labels.Everything())
-	if err != nil {
-		return false, fmt.Errorf("list ConfigMaps: %w", err)
-	}
+	all, _ := c.Cached.List(labels.Everything()) // Listing a cache cannot fail.
 	number, cluster := highestKnown(p), source.Data[restoredKey]
 	if cluster != "" && !slices.ContainsFunc(all, func(other *corev1.ConfigMap) bool {
 		return other.Name != source.Name && other.Data[restoredKey] == cluster
@@ -77,10 +74,7 @@ func (c *revision) skipNumbers(ctx context.Context, p *pass.Pass) (skips bool, e
 // repairCount handles a status.latestAvailableRevision that is higher than every ready revision. library-go would try
 // to lower it, which the API server refuses, and would never make a revision again.
 func (c *revision) repairCount(ctx context.Context, latest int32) (repairs bool, err error) {
-	all, err := c.Cached.List(labels.Everything())
-	if err != nil {
-		return false, fmt.Errorf("list ConfigMaps: %w", err)
-	}
+	all, _ := c.Cached.List(labels.Everything()) // Listing a cache cannot fail.
 	var ready int
 	for _, status := range all {
 		if strings.HasPrefix(status.Name, statusPrefix) && status.Annotations[readyAnnotation] == "true" {

@@ -68,25 +68,15 @@ func (c *revision) keepStockCopies(ctx context.Context, p *pass.Pass) error {
 	return writeCopy(ctx, c, p, core.Secrets(namespace), copied, err == nil)
 }
 
-type writer[T any] interface {
-	Create(context.Context, T, metav1.CreateOptions) (T, error)
-	Update(context.Context, T, metav1.UpdateOptions) (T, error)
-}
-
 // writeCopy leaves alone a revision that the stock operator has made: its nodes run what those copies say.
-func writeCopy[T metav1.Object](ctx context.Context, c *revision, p *pass.Pass, to writer[T], object T, exists bool) error {
+func writeCopy[T metav1.Object](ctx context.Context, c *revision, p *pass.Pass, to pass.Writer[T], object T, exists bool) error {
 	if !c.config.LatestHasPod(p) {
 		return nil
 	}
-	err := c.MayWrite(ctx)
-	switch {
-	case err != nil:
+	if err := c.MayWrite(ctx); err != nil {
 		return err
-	case exists:
-		_, err = to.Update(ctx, object, metav1.UpdateOptions{FieldManager: Name})
-	default:
-		_, err = to.Create(ctx, object, metav1.CreateOptions{FieldManager: Name})
 	}
+	_, err := pass.Put(ctx, to, object, exists, Name)
 	if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
 		return pass.Outdated("the cache of " + object.GetName() + " is behind")
 	}

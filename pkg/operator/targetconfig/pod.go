@@ -112,8 +112,5 @@ func (s Settings) fill(container map[string]any) {
 		return
 	}
 	variables, _ := container["env"].([]any)
-	for _, v := range s.variables() {
-		variables = append(variables, map[string]any{"name": v.name, "value": v.value})
-	}
-	container["env"] = variables
+	container["env"] = append(variables, s.variables()...)
 }

@@ -36,19 +36,18 @@ type Settings struct {
 	RequireClientCert bool
 }
 
-type variable struct{ name, value string }
-
 // variables configure etcd. Others look for these names. etcd refuses a list of ciphers together with TLS 1.3 as the minimum,
 // which chooses its ciphers by itself (situation P12).
-func (s Settings) variables() []variable {
-	all := []variable{
-		{"ETCD_HEARTBEAT_INTERVAL", strconv.FormatInt(s.Heartbeat, 10)},
-		{"ETCD_ELECTION_TIMEOUT", strconv.FormatInt(s.Election, 10)},
-		{"ETCD_QUOTA_BACKEND_BYTES", strconv.FormatInt(s.Quota, 10)},
-		{"ETCD_TLS_MIN_VERSION", s.MinTLSVersion},
+func (s Settings) variables() []any {
+	variable := func(name, value string) any { return map[string]any{"name": name, "value": value} }
+	all := []any{
+		variable("ETCD_HEARTBEAT_INTERVAL", strconv.FormatInt(s.Heartbeat, 10)),
+		variable("ETCD_ELECTION_TIMEOUT", strconv.FormatInt(s.Election, 10)),
+		variable("ETCD_QUOTA_BACKEND_BYTES", strconv.FormatInt(s.Quota, 10)),
+		variable("ETCD_TLS_MIN_VERSION", s.MinTLSVersion),
 	}
 	if len(s.CipherSuites) > 0 {
-		all = append(all, variable{"ETCD_CIPHER_SUITES", strings.Join(s.CipherSuites, ",")})
+		all = append(all, variable("ETCD_CIPHER_SUITES", strings.Join(s.CipherSuites, ",")))
 	}
 	return all
 }
