@@ -64,6 +64,8 @@ type Evidence struct {
 	Restoring bool
 	// Stock says that the stock operator runs the cluster.
 	Stock bool
+	// OperatorAway says that no operator keeps its conditions current.
+	OperatorAway bool
 }
 
 // The rows of etcdctl's output.

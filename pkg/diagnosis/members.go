@@ -107,7 +107,7 @@ func alarms(c *cluster) []Finding {
 		note(c.cite(SourceHealth, "%s: %s", m.name, m.probe.Error), alarmsIn(m.probe.Error)...)
 	}
 	// A condition may outlast the alarm that it quotes, so it only counts if etcd itself was not asked.
-	if !c.read(SourceAlarms) && len(c.voters(answers)) == 0 {
+	if !c.read(SourceAlarms) && len(c.voters(answers)) == 0 && !c.OperatorAway {
 		for _, k := range c.badConditions() {
 			note(c.cite(k.source, "%s: %s", k.kind, k.message), alarmsIn(k.message)...)
 		}
@@ -216,7 +216,7 @@ func membersDown(c *cluster) []Finding {
 			continue
 		}
 		f := Finding{
-			Code: "MemberDown", Severity: Critical, Members: []string{m.name}, Evidence: c.whyDown(m),
+			Code: MemberDown, Severity: Critical, Members: []string{m.name}, Evidence: c.whyDown(m),
 			Message: "member " + m.name + " is down" + since(c.awaySince(m.node)),
 			Remedy:  "do not drain or restart another control-plane node. Check the host, and " + logsOf(m.node, "etcd"),
 		}

@@ -64,6 +64,7 @@ const (
 	RevisionsDiffer  = "RevisionsDiffer"
 	AlarmRaised      = "AlarmRaised"
 	MemberRestarting = "MemberRestarting"
+	MemberDown       = "MemberDown"
 )
 
 // Has reports whether there is a finding with one of the codes.

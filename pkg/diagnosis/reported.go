@@ -49,6 +49,12 @@ func (k condition) severity() Severity {
 	return ""
 }
 
+// aboutHealth reports whether a condition says nothing but which members are healthy. The ClusterOperator's reason
+// joins those of the etcd resource with "::".
+func (k condition) aboutHealth() bool {
+	return strings.HasPrefix(k.kind, "EtcdMembers") || strings.HasPrefix(k.reason, "EtcdMembers_") && !strings.Contains(k.reason, "::")
+}
+
 func (c *cluster) badConditions() []condition {
 	var all []condition
 	if c.ClusterOperator != nil {
@@ -73,13 +79,17 @@ func conditions(c *cluster) []Finding {
 		if outdated && k.severity() == Info || k.kind == linksDegraded && len(c.Links) > 0 && c.listed {
 			continue
 		}
+		if c.OperatorAway && k.aboutHealth() && c.listed && len(c.voters(notAsked)) == 0 {
+			// The members' own answers are newer.
+			continue
+		}
 		f := Finding{
 			Code: "EtcdCondition", Severity: k.severity(), Message: fmt.Sprintf("%s reports %s=%s", k.source, k.kind, k.status),
 			Evidence: []Citation{c.cite(k.source, "%s", words(": ", k.kind+"="+k.status+since(k.since), k.reason, strings.ReplaceAll(k.message, "\n", "; ")))},
 			Remedy:   "act on the message above; for details, see `oc logs -n openshift-etcd-operator deployment/etcd-operator`",
 		}
 		switch {
-		case k.kind == "EtcdMembersAvailable" && k.status == "False" && len(c.voters(answers, fails)) == 0:
+		case k.kind == "EtcdMembersAvailable" && k.status == "False" && len(c.voters(answers, fails)) == 0 && !c.OperatorAway:
 			f.Code, f.Severity, f.Message = QuorumLost, Outage, "quorum is probably lost: "+f.Message
 			f.Remedy = "delete nothing, and keep every member. Check `etcdctl endpoint status --cluster` on each control-plane host"
 		case k.source == SourceClusterOperator:
@@ -89,6 +99,10 @@ func conditions(c *cluster) []Finding {
 		}
 		if f.Severity == Info {
 			f.Remedy = "if it lasts, " + f.Remedy
+		}
+		if c.OperatorAway {
+			f.Message = fmt.Sprintf("%s had %s=%s in the operator's last report, which may be out of date", k.source, k.kind, k.status)
+			f.Remedy = "follow no advice in this message until an operator runs and confirms it"
 		}
 		if outdated {
 			f.Remedy = "resolve the findings above first, and follow no advice in this message: it may be older than they are"

@@ -90,8 +90,7 @@ func (e *Explanation) Diagnose(evidence diagnosis.Evidence, o *observe.Objects) 
 
 // Current reports whether the operator keeps the document up to date, as far as is known.
 func (e *Explanation) Current() bool {
-	return !slices.ContainsFunc(e.Warnings, func(w Warning) bool { return w.Reason == OperatorNotRunning }) &&
-		!Stopped(operatorv1.ManagementState(e.Facts.ManagementState))
+	return e.NotRunning() == "" && !Stopped(operatorv1.ManagementState(e.Facts.ManagementState))
 }
 
 // addMembers takes the facts about members from the document.

@@ -81,7 +81,7 @@ func remedy(unblock string) string {
 // Text returns the document for people.
 func (e *Explanation) Text() string {
 	p := &page{}
-	p.verdict(e.Diagnosis)
+	p.verdict(e)
 	p.heading(e)
 	p.headline(e)
 	if e.growsBack() {
@@ -253,12 +253,7 @@ func (p *page) changes(e *Explanation, label string) {
 
 // whyStopped says why the operator writes nothing, if that is so.
 func (p *page) whyStopped(e *Explanation) (stopped bool) {
-	for _, w := range e.Warnings {
-		if w.Reason == OperatorNotRunning {
-			stopped = true
-			p.say("STOPPED  ", w.Message)
-		}
-	}
+	stopped = e.NotRunning() != ""
 	switch state := e.Facts.ManagementState; {
 	case e.StockOperator:
 		stopped = true

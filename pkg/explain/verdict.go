@@ -13,12 +13,19 @@ var severityLabels = map[diagnosis.Severity]string{
 	diagnosis.Outage: "OUTAGE   ", diagnosis.Critical: "CRITICAL ", diagnosis.Warning: "WARNING  ", diagnosis.Info: "INFO     ",
 }
 
-// verdict writes the first line, the findings, and what was not looked at.
-func (p *page) verdict(r *diagnosis.Report) {
+// verdict writes the first line, whether no operator runs, the findings, and what was not looked at.
+func (p *page) verdict(e *Explanation) {
+	r := e.Diagnosis
+	if r != nil {
+		p.line(r.Verdict.String() + ": " + r.Summary)
+	}
+	if why := e.NotRunning(); why != "" {
+		p.WriteByte('\n')
+		p.say("STOPPED  ", why)
+	}
 	if r == nil {
 		return
 	}
-	p.line(r.Verdict.String() + ": " + r.Summary)
 	for _, f := range r.Findings {
 		p.WriteByte('\n')
 		p.say(severityLabels[f.Severity], f.Message+" ["+f.Code+"]")

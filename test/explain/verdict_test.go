@@ -223,7 +223,7 @@ func TestTheFilesAreDiagnosedBesideWhatTheOperatorPublished(t *testing.T) {
 		"the operator is gone": {func(g *gather) {
 			g.remove("etcd_info")
 			g.set("namespaces/openshift-etcd-operator/core/pods.yaml", "items: []\nkind: PodList\n")
-		}, "CANNOT TELL", used},
+		}, "CANNOT TELL: no operator runs", judged},
 	} {
 		g := stockGather(t)
 		g.replace(etcdResource, "FSyncController", "ExplanationController")

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
@@ -133,17 +132,20 @@ func fromDirectory(path string) (*explain.Explanation, error) {
 	return judge(gathered, published, unreadable), nil
 }
 
-// judge diagnoses what was gathered. It adds what the operator published, or else asks the operator's rules itself.
+// judge diagnoses what was gathered. It adds what the operator published if that is current, or else asks its rules.
 // unreadable says why there is no published document, if it is damaged.
 func judge(gathered *mustgather.Gathered, published *explain.Explanation, unreadable error) *explain.Explanation {
-	if published != nil {
+	gathered.Evidence.LinksStale = gathered.Evidence.LinksStale || published != nil && !published.Current()
+	seen := explain.Inspect(gathered)
+	away, contradicted := seen.OperatorAway(gathered, published), seen.Contradicts(published)
+	if away != nil {
+		gathered.Evidence.OperatorAway, gathered.Evidence.LinksStale = true, true
+		seen = explain.Inspect(gathered)
+	} else if published != nil && len(contradicted) == 0 {
 		if published.Diagnose(gathered.Evidence, &gathered.Objects); !outdated(published) {
 			return published
 		}
-		// Only the Lease may show that nobody updates the links.
-		gathered.Evidence.LinksStale = gathered.Evidence.LinksStale || !published.Current()
 	}
-	seen := explain.Inspect(gathered)
 	in := explain.Input{
 		Decisions: decide.About(seen.Snapshot), Objects: seen.Objects, Etcd: seen.Etcd, Source: explain.SourceDirectory, Assumed: assumed,
 		Faults: seen.Faults, Unread: gathered.Unread, Budgets: gathered.Budgets,
@@ -155,15 +157,11 @@ func judge(gathered *mustgather.Gathered, published *explain.Explanation, unread
 	for _, w := range gathered.Warnings {
 		in.Warnings = append(in.Warnings, explain.Warning(w))
 	}
-	if published != nil && published.LinksOutdated() && gathered.Evidence.LinksStale && !explain.StoppedIn(&gathered.Objects) {
-		in.Warnings = append(in.Warnings, explain.Warning{
-			Reason: explain.OperatorNotRunning, Message: "the operator does not run; see the pods of " + operatorNamespace,
-		})
-	}
 	if unreadable != nil {
 		in.Warnings = append(in.Warnings, explain.Warning{Reason: explain.InputUnreadable, Message: unreadable.Error()})
 	}
 	document := explain.New(in)
+	document.WithoutOldReports(away, contradicted)
 	return &document
 }
 
@@ -184,9 +182,6 @@ func publishedIn(gathered *mustgather.Gathered) (*explain.Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
-	if gathered.OperatorGone {
-		warnNotRunning(document, "the operator has no ready pod", gathered.At, "before the files were gathered")
-	}
 	// What could not be read may have shown that the operator was gone.
 	for _, w := range gathered.Warnings {
 		if w.Reason == mustgather.FileUnreadable {
@@ -194,14 +189,4 @@ func publishedIn(gathered *mustgather.Gathered) (*explain.Explanation, error) {
 		}
 	}
 	return document, nil
-}
-
-// warnNotRunning says why nobody keeps a document current, and how old it is at a time; relative follows the age in the sentence.
-func warnNotRunning(document *explain.Explanation, why string, at time.Time, relative string) {
-	age := "some time"
-	if document.ObservedAt != nil && at.After(*document.ObservedAt) {
-		age = at.Sub(*document.ObservedAt).Round(time.Second).String()
-	}
-	document.Warnings = append(document.Warnings, explain.Warning{Reason: explain.OperatorNotRunning,
-		Message: why + "; it wrote this " + age + " " + relative + "; see the pods of " + operatorNamespace})
 }

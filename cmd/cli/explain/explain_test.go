@@ -2,10 +2,11 @@ package explain
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,9 +17,8 @@ import (
 	"github.com/spf13/cobra"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
@@ -26,6 +26,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather/mustgathertest"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/lease"
 )
@@ -47,21 +48,29 @@ func configMap(t *testing.T) *corev1.ConfigMap {
 }
 
 func leaseOf(age time.Duration) *coordinationv1.Lease {
-	return &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: operatorNamespace, Name: lease.DefaultName},
-		Spec: coordinationv1.LeaseSpec{RenewTime: &metav1.MicroTime{Time: now.Add(-age)}}}
+	return &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Name: lease.DefaultName},
+		Spec: coordinationv1.LeaseSpec{HolderIdentity: new("pod_1"), RenewTime: &metav1.MicroTime{Time: now.Add(-age)}}}
 }
 
-// getter finds each object at the path that ends with its name.
-func getter(objects ...metav1.Object) func(context.Context, string, any) error {
-	return func(_ context.Context, path string, into any) error {
+// serve is an API server that has each object at the path that ends with its name, and that lists nothing. Its clock
+// shows now, which is not the time of this machine.
+func serve(t *testing.T, objects ...metav1.Object) *livegather.Cluster {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Date", now.UTC().Format(http.TimeFormat))
 		for _, o := range objects {
-			if strings.HasSuffix(path, "/"+o.GetName()) {
-				text, err := json.Marshal(o)
-				return errors.Join(err, json.Unmarshal(text, into))
+			if strings.HasSuffix(r.URL.Path, "/"+o.GetName()) {
+				_ = json.NewEncoder(w).Encode(o)
+				return
 			}
 		}
-		return apierrors.NewNotFound(schema.GroupResource{}, path)
+		http.NotFound(w, r)
+	}))
+	t.Cleanup(server.Close)
+	cluster, err := livegather.New(&rest.Config{Host: server.URL})
+	if err != nil {
+		t.Fatal(err)
 	}
+	return cluster
 }
 
 func TestWhatTheOperatorPublishesIsPrinted(t *testing.T) {
@@ -71,13 +80,13 @@ func TestWhatTheOperatorPublishesIsPrinted(t *testing.T) {
 		want    string
 	}{
 		"an operator that runs":             {[]metav1.Object{configMap(t), leaseOf(time.Second)}, operatorv1.Managed, "\n\nWAITING  removing node-a would leave 2 of 3"},
-		"one that is gone":                  {[]metav1.Object{configMap(t), leaseOf(time.Hour)}, operatorv1.Managed, "\n\nSTOPPED  the operator has not renewed its Lease since 2026-01-01T02:00:00Z; it wrote this 2h0m0s"},
-		"one that never had a Lease":        {[]metav1.Object{configMap(t)}, operatorv1.Managed, "\n\nSTOPPED  the operator does not run: it has no Lease; it wrote this 2h0m0s ago"},
+		"one that is gone":                  {[]metav1.Object{configMap(t), leaseOf(time.Hour)}, operatorv1.Managed, "\n\nSTOPPED  no operator runs: its Lease was last renewed at 2026-01-01T02:00:00Z"},
+		"one that never had a Lease":        {[]metav1.Object{configMap(t)}, operatorv1.Managed, "\n\nSTOPPED  no operator runs: it has no Lease"},
 		"one that is told to write nothing": {[]metav1.Object{configMap(t), leaseOf(time.Second)}, operatorv1.Unmanaged, "\n\nSTOPPED  spec.managementState of the etcd resource is Unmanaged"},
 	} {
 		etcd := &operatorv1.Etcd{ObjectMeta: metav1.ObjectMeta{Name: "cluster"}, Spec: operatorv1.EtcdSpec{
 			StaticPodOperatorSpec: operatorv1.StaticPodOperatorSpec{OperatorSpec: operatorv1.OperatorSpec{ManagementState: test.state}}}}
-		document, err := published(t.Context(), getter(append(test.objects, etcd)...), now)
+		document, err := explainCluster(t.Context(), serve(t, append(test.objects, etcd)...))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -133,8 +142,8 @@ func TestAMustGatherHasWhatTheOperatorPublished(t *testing.T) {
 	}{
 		"an operator that ran":             {running("True"), "live", "[]"},
 		"one whose pods were not gathered": {func(map[string]string) {}, "live", "[]"},
-		"one that crashes again and again": {running("False"), "live", "the operator has no ready pod; it wrote this 2h0m0s before"},
-		"one that was gone":                {func(f map[string]string) { f[operatorPods] = "items: []\nkind: PodList\n" }, "live", explain.OperatorNotRunning},
+		"one that crashes again and again": {running("False"), "directory", "no operator runs: its pod x is not Ready"},
+		"one that was gone":                {func(f map[string]string) { f[operatorPods] = "items: []\nkind: PodList\n" }, "directory", explain.OperatorNotRunning},
 		"its pods cannot be read":          {func(f map[string]string) { f[operatorPods] = "items:" }, "live", "[{FileUnreadable "},
 		"one that wrote nothing":           {func(f map[string]string) { f[etcd] = strings.Replace(f[etcd], ": Managed", ": Unmanaged", 1) }, "directory", ""},
 		"a damaged document":               {func(f map[string]string) { f[folder] = strings.Replace(f[folder], `"kind"`, "kind", 1) }, "directory", explain.InputUnreadable},

@@ -3,6 +3,7 @@ package explain
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -11,15 +12,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
 
 const (
-	operatorNamespace = "openshift-etcd-operator"
-	documentPath      = "/api/v1/namespaces/" + explain.Namespace + "/configmaps/" + explain.ConfigMap
-	etcdPath          = "/apis/operator.openshift.io/v1/etcds/cluster"
+	documentPath = "/api/v1/namespaces/" + explain.Namespace + "/configmaps/" + explain.ConfigMap
+	etcdPath     = "/apis/operator.openshift.io/v1/etcds/cluster"
 )
 
 // explainCluster diagnoses a running cluster. It adds what the operator publishes, or else asks the operator's rules itself.
@@ -30,7 +31,7 @@ func explainCluster(ctx context.Context, cluster *livegather.Cluster) (*explain.
 	}
 	var document *explain.Explanation
 	if !explain.HandedBack(&gathered.Objects) {
-		document, err = published(ctx, cluster.Get, time.Now())
+		document, err = published(ctx, cluster.Get, gathered.OperatorLease.Exists != facts.Unknown)
 	}
 	document = judge(gathered, document, err)
 	if document.Source == explain.SourceDirectory {
@@ -48,9 +49,9 @@ func unreachable(err error) *explain.Explanation {
 	return &document
 }
 
-// published reads the operator's document, and whether the operator still acts. It needs no right to list anything. The
+// published reads the operator's document, and whether the operator may write. It needs no right to list anything. The
 // document is nil if there is none to read, and the error says that it is damaged.
-func published(ctx context.Context, get livegather.Getter, now time.Time) (*explain.Explanation, error) {
+func published(ctx context.Context, get livegather.Getter, leaseRead bool) (*explain.Explanation, error) {
 	var configMap corev1.ConfigMap
 	if get(ctx, documentPath, &configMap) != nil {
 		return nil, nil
@@ -68,10 +69,8 @@ func published(ctx context.Context, get livegather.Getter, now time.Time) (*expl
 	} else if explain.Stopped(etcd.Spec.ManagementState) {
 		document.Facts.ManagementState = explain.Text(etcd.Spec.ManagementState)
 	}
-	if why, err := livegather.OperatorAway(ctx, get, now); err != nil {
-		unknown("whether the operator runs", err)
-	} else if why != "" {
-		warnNotRunning(document, why, now, "ago")
+	if !leaseRead {
+		unknown("whether the operator runs", errors.New("its Lease could not be read"))
 	}
 	return document, nil
 }

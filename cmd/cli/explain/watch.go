@@ -76,14 +76,9 @@ func watch(
 // gist leaves out the times, sizes and counts that change with each read.
 func gist(e explain.Explanation) ([]byte, error) {
 	e.ObservedAt = nil
-	e.Members, e.Warnings = slices.Clone(e.Members), slices.Clone(e.Warnings)
+	e.Members = slices.Clone(e.Members)
 	for i := range e.Members {
 		e.Members[i].DBSizeBytes = nil
-	}
-	for i, w := range e.Warnings {
-		if w.Reason == explain.OperatorNotRunning {
-			e.Warnings[i].Message = ""
-		}
 	}
 	if d := e.Diagnosis; d != nil {
 		e.Diagnosis = &diagnosis.Report{Verdict: d.Verdict, NotLookedAt: d.NotLookedAt}

@@ -34,8 +34,10 @@ func TestWatchPrintsOnlyWhatIsNew(t *testing.T) {
 			case since > 32*time.Second:
 				report.Verdict = diagnosis.AtRisk
 			}
+			// Why no operator runs is news.
+			why := fmt.Sprint(since > 110*time.Second)
 			return &explain.Explanation{ObservedAt: &at, Members: []explain.Member{{DBSizeBytes: &size}}, Diagnosis: report,
-				Warnings: []explain.Warning{{Reason: explain.OperatorNotRunning, Message: figure}}}, nil
+				Warnings: []explain.Warning{{Reason: explain.OperatorNotRunning, Message: why}}}, nil
 		}
 		var shown []string
 		err := watch(ctx, read, changes, func(e *explain.Explanation) error {
@@ -49,7 +51,7 @@ func TestWatchPrintsOnlyWhatIsNew(t *testing.T) {
 			}
 			return nil
 		})
-		want := []string{"0s HEALTHY", "33.5s AT RISK", "1m3.5s AT RISK", "1m23.5s CANNOT TELL", "1m43.5s HEALTHY"}
+		want := []string{"0s HEALTHY", "33.5s AT RISK", "1m3.5s AT RISK", "1m23.5s CANNOT TELL", "1m43.5s HEALTHY", "1m53.5s HEALTHY"}
 		if err != nil || !slices.Equal(shown, want) {
 			t.Errorf("got %q, %v; want %q", shown, err, want)
 		}

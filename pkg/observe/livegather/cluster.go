@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/http"
 	"net/url"
 	"sync"
 	"time"
@@ -35,6 +36,7 @@ type Cluster struct {
 	timeout time.Duration
 	// cache holds the responses that are too large to request every few seconds, by URI.
 	cache sync.Map
+	clock *serverClock
 }
 
 // New returns the cluster of a configuration. It sends no request.
@@ -48,11 +50,13 @@ func New(config *rest.Config) (*Cluster, error) {
 	metav1.AddToGroupVersion(scheme, schema.GroupVersion{Version: "v1"})
 	config.NegotiatedSerializer = serializer.NewCodecFactory(scheme).WithoutConversion()
 	config.QPS, config.WarningHandler = -1, rest.NoWarnings{}
-	client, err := rest.UnversionedRESTClientFor(config)
+	clock, timed := &serverClock{}, rest.CopyConfig(config)
+	timed.Wrap(func(next http.RoundTripper) http.RoundTripper { clock.next = next; return clock })
+	client, err := rest.UnversionedRESTClientFor(timed)
 	if err != nil {
 		return nil, fmt.Errorf("make a client: %w", err)
 	}
-	return &Cluster{config: config, client: client, timeout: timeout}, nil
+	return &Cluster{config: config, client: client, timeout: timeout, clock: clock}, nil
 }
 
 // request returns a GET request. Unlike RequestURI, it keeps the path prefix of an API server behind a proxy.

@@ -35,6 +35,7 @@ const (
 	master      = "node-role.kubernetes.io/master"
 	podsFile    = "namespaces/openshift-etcd/core/pods.json"
 	secretsFile = "namespaces/openshift-etcd/core/secrets.json"
+	leaseFile   = "namespaces/openshift-etcd-operator/coordination.k8s.io/leases.json"
 )
 
 // use says how repeated gathers treat a resource.
@@ -71,6 +72,7 @@ var resources = []struct {
 	{"namespaces/openshift-etcd/policy/poddisruptionbudgets.json",
 		"/apis/policy/v1/namespaces/openshift-etcd/poddisruptionbudgets", watched},
 	{"namespaces/openshift-etcd-operator/core/pods.json", "/api/v1/namespaces/openshift-etcd-operator/pods", polled},
+	{leaseFile, leasePath, polled},
 	{"namespaces/openshift-kube-apiserver/core/configmaps.json",
 		"/api/v1/namespaces/openshift-kube-apiserver/configmaps", polled},
 	{"namespaces/kube-system/core/configmaps.json", "/api/v1/namespaces/kube-system/configmaps", polled},
@@ -104,7 +106,7 @@ func (c *Cluster) gather(ctx context.Context, everything bool) (*mustgather.Gath
 	if err := c.reachable(ctx); err != nil {
 		return nil, err
 	}
-	found := files{byName: map[string]mustgather.Answer{}}
+	began, found := c.clock.now(), files{byName: map[string]mustgather.Answer{}}
 	var all sync.WaitGroup
 	for _, r := range resources {
 		if r.file == secretsFile && !everything {
@@ -112,6 +114,9 @@ func (c *Cluster) gather(ctx context.Context, everything bool) (*mustgather.Gath
 		}
 		all.Go(func() {
 			body, err := c.fetch(ctx, r.uri, r.use)
+			if r.file == leaseFile && apierrors.IsNotFound(err) {
+				body, err = []byte(`{"kind": "List", "items": []}`), nil
+			}
 			// Without the Machine API its resources do not exist, and a must-gather has no file either.
 			if !apierrors.IsNotFound(err) {
 				found.add(r.file, body, err)
@@ -123,10 +128,11 @@ func (c *Cluster) gather(ctx context.Context, everything bool) (*mustgather.Gath
 	}
 	all.Go(func() { c.clusterAPIMachines(ctx, &found) })
 	all.Wait()
-	gathered, err := mustgather.FromAnswers(found.byName, time.Now().UTC().Truncate(time.Second))
+	gathered, err := mustgather.FromAnswers(found.byName, c.clock.now())
 	if err != nil {
 		return nil, fmt.Errorf("read the answers of %s: %w", c.config.Host, err)
 	}
+	gathered.Began = began
 	cite(&gathered.Evidence, &found)
 	return gathered, nil
 }

@@ -6,10 +6,12 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
 
 const (
-	leasePath = "/apis/coordination.k8s.io/v1/namespaces/openshift-etcd-operator/leases/openshift-cluster-etcd-operator-lock"
+	leasePath = "/apis/coordination.k8s.io/v1/namespaces/openshift-etcd-operator/leases/" + mustgather.LeaseName
 	// leaseTimeout is how long ago an operator that runs may have renewed its Lease: clocks differ.
 	leaseTimeout = 5 * time.Minute
 )

@@ -35,6 +35,7 @@ var places = []place{
 	{"Pod", "namespaces/openshift-etcd/core/pods"},
 	{"Pod", "namespaces/openshift-etcd/pods/*"},
 	{operatorPods, "namespaces/openshift-etcd-operator/core/pods"},
+	{operatorLeases, "namespaces/openshift-etcd-operator/coordination.k8s.io/leases"},
 	{"ConfigMap etcd-endpoints", "namespaces/openshift-etcd/core/configmaps"},
 	{"ConfigMap bootstrap", "namespaces/kube-system/core/configmaps"},
 	{"ConfigMap config", "namespaces/openshift-kube-apiserver/core/configmaps"},
@@ -71,6 +72,7 @@ var insightsPlaces = []place{
 const (
 	otherBudgets   = "budgets of others"
 	operatorPods   = "pods of the operator"
+	operatorLeases = "Leases of the operator"
 	memberList     = "member_list.json"
 	endpointHealth = "endpoint_health.json"
 	endpointStatus = "endpoint_status.json"
@@ -84,7 +86,7 @@ const (
 
 // decisive reports whether the operator's decisions rest on a part.
 func decisive(part string) bool {
-	return !slices.Contains([]string{otherBudgets, operatorPods, secrets, alerts, logs}, part)
+	return !slices.Contains([]string{otherBudgets, operatorPods, operatorLeases, secrets, alerts, logs}, part)
 }
 
 // location says what a file is. Its part is empty if the file is not needed.

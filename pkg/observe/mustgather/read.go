@@ -19,6 +19,7 @@ import (
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	operatorv1 "github.com/openshift/api/operator/v1"
 	"golang.org/x/term"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -45,6 +46,11 @@ type Gathered struct {
 	// OperatorGone: the pods of openshift-etcd-operator were read, and none of the operator is Ready. The phase of one that
 	// crashes again and again is Running.
 	OperatorGone bool
+	// OperatorPods and OperatorLease show whether an operator runs. A must-gather may lack the Lease.
+	OperatorPods  observe.List[corev1.Pod]
+	OperatorLease observe.Object[coordinationv1.Lease]
+	// Began is the API server's time before the first object was read; zero for files.
+	Began time.Time
 	// Unread says of each part that is not known, or not to the end, why: a clause that names the file. A part is called
 	// like a kind of objects, "ConfigMap NAME", or like a file of etcd_info.
 	Unread map[string]string
@@ -180,10 +186,10 @@ func (c *collector) result(name string, walked error) (*Gathered, error) {
 		all := append(decode[policyv1.PodDisruptionBudget](g, "PodDisruptionBudget"), decode[policyv1.PodDisruptionBudget](g, otherBudgets)...)
 		result.Budgets = slices.DeleteFunc(all, func(b policyv1.PodDisruptionBudget) bool { return b.Name == guardBudget })
 	}
-	operators := decode[corev1.Pod](g, operatorPods)
-	result.OperatorGone = g.files[operatorPods] > 0 && !g.broken[operatorPods] && !slices.ContainsFunc(operators, func(p corev1.Pod) bool {
-		return p.Labels["app"] == "etcd-operator" && observe.PodReady(&p).Holds()
-	})
+	operators := slices.DeleteFunc(decode[corev1.Pod](g, operatorPods), func(p corev1.Pod) bool { return p.Labels["app"] != "etcd-operator" })
+	result.OperatorPods, result.OperatorLease = list(g, operatorPods, operators), object[coordinationv1.Lease](g, operatorLeases, LeaseName)
+	result.OperatorGone = result.OperatorPods.Complete.Holds() &&
+		!slices.ContainsFunc(operators, func(p corev1.Pod) bool { return observe.PodReady(&p).Holds() })
 	g.addEvidence(result)
 	result.Unread = g.unread(&result.Objects)
 	result.Warnings, result.Damage = g.warnings, g.damage
@@ -191,6 +197,9 @@ func (c *collector) result(name string, walked error) (*Gathered, error) {
 }
 
 const guardBudget = "etcd-guard-pdb"
+
+// LeaseName is the name of the Lease of this operator, and of the stock one.
+const LeaseName = "openshift-cluster-etcd-operator-lock"
 
 func (g *gathering) fail(part, file string, err error) {
 	g.broken[part] = true

@@ -171,7 +171,7 @@ func TestARunningClusterIsJudged(t *testing.T) {
 		`{metadata: {name: r}, rules: [{apiGroups: [""], resources: [configmaps], resourceNames: [etcd-explanation], verbs: [get]}]}`)
 	create("/apis/rbac.authorization.k8s.io/v1/namespaces/openshift-etcd/rolebindings",
 		`{metadata: {name: r}, roleRef: {kind: Role, name: r}, subjects: [{kind: User, name: reader}]}`)
-	admin.expect(t, "explain", 0, "AT RISK", "as its operator sees it", "it has no Lease")
+	admin.expect(t, "explain", 0, "AT RISK: no operator runs", "judged from the running cluster", "it has no Lease")
 	reader.expect(t, "explain", 0, "as its operator sees it", "whether the operator runs is not known")
 
 	admin.stop()
