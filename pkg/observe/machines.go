@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"cmp"
 	"slices"
 
 	configv1 "github.com/openshift/api/config/v1"
@@ -33,11 +34,14 @@ func (c *conversion) convertMachines() {
 }
 
 func (c *conversion) convertMachine(from *machinev1beta1.Machine) facts.Machine {
+	// A twin in Cluster API may lack the role and the zone of its original.
+	original := cmp.Or(named(c.Objects.Machines.Items, from.Name), from)
 	m := facts.Machine{
 		Name:     facts.MachineName(from.Name),
 		UID:      string(from.UID),
 		Deleting: from.DeletionTimestamp != nil,
-		Zone:     from.Labels[zoneLabel],
+		Arbiter:  original.Labels[roleLabel] == "arbiter",
+		Zone:     cmp.Or(c.Objects.zoneOf(from), c.Objects.zoneOf(original)),
 
 		ClusterAPI: from.Status.AuthoritativeAPI == machinev1beta1.MachineAuthorityClusterAPI,
 		Migrating:  from.Status.AuthoritativeAPI == machinev1beta1.MachineAuthorityMigrating,

@@ -70,6 +70,7 @@ func (c *conversion) convertNode(from *corev1.Node) facts.Node {
 		Present:      facts.True,
 		ControlPlane: IsControlPlaneNode(from.Labels),
 		Arbiter:      metav1.HasLabel(from.ObjectMeta, arbiterLabel),
+		Zone:         from.Labels[corev1.LabelTopologyZone],
 		Cordoned:     from.Spec.Unschedulable,
 		Hold:         HoldOf(facts.NodeName(from.Name), from.Annotations, c.At),
 		Deleting:     from.DeletionTimestamp != nil,

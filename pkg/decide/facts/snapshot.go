@@ -246,7 +246,10 @@ type Machine struct {
 	OtherHooks []OtherHook
 	// ExcludedFromDrain: annotation machine.openshift.io/exclude-node-draining is set.
 	ExcludedFromDrain bool
-	// Zone is the value of label machine.openshift.io/zone; empty when absent.
+	// Arbiter: its role is arbiter, not master.
+	Arbiter bool `json:",omitempty"`
+	// Zone is its failure domain: label machine.openshift.io/zone, else what its providerSpec or Cluster API names;
+	// empty for none. Compare it only with that of another Machine: on Azure it is "1" where the Node says "eastus-1".
 	Zone string
 	// HookBackOff: somebody strips the hook from this Machine, and the time to write it again has not come
 	// (rule R4.6, from the operator's own record of its writes).
@@ -266,6 +269,8 @@ type Node struct {
 	ControlPlane bool
 	// Arbiter: it has the arbiter role label.
 	Arbiter bool `json:",omitempty"`
+	// Zone is the value of label topology.kubernetes.io/zone; empty when absent.
+	Zone string `json:",omitempty"`
 	// Ready is the Ready condition; a condition of status Unknown (its kubelet is silent) is False.
 	Ready Fact
 	// Cordoned: spec.unschedulable.

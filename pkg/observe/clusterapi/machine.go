@@ -49,7 +49,11 @@ func (m *Machine) AsMachineAPI() *machinev1beta1.Machine {
 		to.Status.NodeRef = ref
 	}
 	if slices.ContainsFunc(controlPlaneLabels, func(label string) bool { return metav1.HasLabel(m.ObjectMeta, label) }) {
-		metav1.SetMetaDataLabel(&to.ObjectMeta, "machine.openshift.io/cluster-api-machine-role", "master")
+		role := "master"
+		if metav1.HasLabel(m.ObjectMeta, "node-role.kubernetes.io/arbiter") {
+			role = "arbiter"
+		}
+		metav1.SetMetaDataLabel(&to.ObjectMeta, "machine.openshift.io/cluster-api-machine-role", role)
 	}
 	if zone := cmp.Or(m.Spec.FailureDomain, m.Status.FailureDomain); zone != "" {
 		metav1.SetMetaDataLabel(&to.ObjectMeta, "machine.openshift.io/zone", zone)

@@ -34,6 +34,7 @@ func worlds() map[string]facts.Snapshot {
 		"a cluster without a Machine API":        factstest.New(factstest.Waiting(d), factstest.NoMachineAPI(), factstest.Facts(func(s *facts.Snapshot) { s.MachineList = facts.False })),
 		"a stripped hook and a cordoned node":    factstest.New(factstest.Released(a), factstest.Cordoned(b)),
 		"a node that waits and a new machine":    factstest.New(factstest.Waiting(d), factstest.NewMachine(factstest.E)),
+		"an arbiter":                             factstest.New(factstest.Arbiter(b), factstest.InZone("east", b)),
 		"no desired number":                      factstest.New(factstest.Desired(0)),
 		"a two-node cluster before the handover": factstest.New(factstest.Facts(func(s *facts.Snapshot) { s.Topology, s.ExternalEtcd = facts.DualReplica, facts.False })),
 		"a two-node cluster after the handover":  factstest.New(factstest.Facts(func(s *facts.Snapshot) { s.Topology, s.ExternalEtcd = facts.DualReplica, facts.True })),

@@ -18,11 +18,11 @@ import (
 var (
 	bulk = map[string][]string{
 		"Node":    {"managedFields", "images", "allocatable", "capacity", "volumesAttached", "volumesInUse", "runtimeHandlers"},
-		"Machine": {"managedFields", "providerSpec", "providerStatus"},
+		"Machine": {"managedFields", "providerStatus"},
 	}
 	workerBulk = map[string][]string{
 		"Node":    {"annotations", "labels", "nodeInfo", "lastTransitionTime", "message", "reason"},
-		"Machine": {"annotations", "labels", "conditions"},
+		"Machine": {"annotations", "labels", "conditions", "providerSpec"},
 	}
 )
 

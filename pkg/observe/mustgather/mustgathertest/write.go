@@ -229,8 +229,13 @@ func (w *writer) nodes() {
 			continue
 		}
 		labels := object{"kubernetes.io/hostname": string(n.Name)}
-		if n.ControlPlane {
+		if n.Arbiter {
+			labels["node-role.kubernetes.io/arbiter"] = ""
+		} else if n.ControlPlane {
 			labels["node-role.kubernetes.io/master"], labels["node-role.kubernetes.io/control-plane"] = "", ""
+		}
+		if n.Zone != "" {
+			labels["topology.kubernetes.io/zone"] = n.Zone
 		}
 		m := meta(string(n.Name), "", labels)
 		if n.Deleting {
@@ -271,6 +276,9 @@ func (w *writer) machines() {
 
 func machine(m *facts.Machine) object {
 	labels := object{"machine.openshift.io/cluster-api-machine-role": "master"}
+	if m.Arbiter {
+		labels["machine.openshift.io/cluster-api-machine-role"] = "arbiter"
+	}
 	if m.Zone != "" {
 		labels["machine.openshift.io/zone"] = m.Zone
 	}
