@@ -81,6 +81,16 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
+# Cluster API skips the drain of a control-plane node, so the operator cordons the node and evicts its pods.
+- apiGroups: [""]
+  resources: [nodes]
+  verbs: [patch]
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [pods/eviction]
+  verbs: [create]
 # Whoever asks for /metrics is asked about.
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]

@@ -15,6 +15,15 @@ func Advise(v *facts.View, f reason.Finding) reason.Finding {
 	f = membership.WithCause(v, f)
 	entry, _ := reason.Lookup(f.Reason)
 	f.Advice = reason.Advice{NoMachines: entry.WithoutMachines != "" && hasNoMachines(v), ClusterAPI: namesClusterAPI(v, f)}
+	// Waiting does not help a node that is behind a spare learner.
+	if f.Reason == reason.WaitingForOtherLearner && v.Settled() {
+		switch {
+		case v.Voters > v.Desired.Replicas:
+			f.Advice.As = reason.EnoughVoters
+		case v.AvoidsTwoVoters():
+			f.Advice.As = reason.SingleNodeKeepsOneVoter
+		}
+	}
 	if entry.Destroys == 0 || f.Remedy != "" {
 		return f
 	}

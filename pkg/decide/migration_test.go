@@ -36,11 +36,11 @@ var replacementSteps = map[string]struct {
 }
 
 // R4.10
-func TestMembersWaitForAMigrationUnlessAnotherMachineRestoresAVoter(t *testing.T) {
+func TestMembersWaitForAMigrationUnlessAVoterIsLost(t *testing.T) {
 	for name, step := range replacementSteps {
 		for _, h := range []w.Host{step.host, w.B} {
 			got := decide.About(w.New(append(step.edits, migrating(h))...)).Membership
-			if step.urgent && h != step.host {
+			if step.urgent && (h != step.host || step.action == membership.RemoveMember) {
 				if got.Action != step.action {
 					t.Errorf("%s, while %s migrates: %s", name, h.Machine(), got.Message())
 				}
@@ -98,6 +98,31 @@ func TestTheDecisionsAreTheSameForClusterAPI(t *testing.T) {
 		}
 		if diff := cmp.Diff(want.Hooks, got.Hooks, butAdvice) + cmp.Diff(want.Guard, got.Guard, butAdvice); diff != "" {
 			t.Errorf("%s (-Machine API +Cluster API):\n%s", name, diff)
+		}
+	}
+}
+
+// R4.11
+func TestTheOperatorDrainsOnlyALivingNodeThatIsTheMachinesOwn(t *testing.T) {
+	type edits = []w.Edit
+	left := w.MemberGone(w.A)
+	names := func(h, other w.Host) w.Edit { return w.Machine(h, func(m *facts.Machine) { m.NodeRef = other.Node() }) }
+	for name, row := range map[string]struct {
+		edits edits
+		want  reason.Reason
+	}{
+		"its member has left":  {edits{left}, reason.DrainingNode},
+		"its member votes":     {nil, reason.HookHoldsMember},
+		"the host is dead":     {edits{w.HostDead(w.A, time.Hour), left}, reason.RemovingHook},
+		"the Node is gone":     {edits{left, w.NodeGone(w.A)}, reason.RemovingHook},
+		"it names a voter's":   {edits{left, names(w.A, w.B)}, reason.RemovingHook},
+		"it names a new one's": {edits{left, w.Waiting(w.D), names(w.A, w.D)}, reason.RemovingHook},
+		"Nodes are unknown":    {edits{left, func(world *w.World) { world.NodeList = facts.Unknown }}, reason.NodesUnknown},
+	} {
+		skipped := w.Machine(w.A, func(m *facts.Machine) { m.ClusterAPI, m.DrainSkipped = true, true })
+		got := decide.About(w.New(append(edits{w.Deleting(w.A), skipped}, row.edits...)...)).Hooks.Machines[0]
+		if got.Reason != row.want || (got.Drain != "") != (row.want == reason.DrainingNode) {
+			t.Errorf("%s: %+v", name, got)
 		}
 	}
 }

@@ -161,7 +161,7 @@ func (p *Preflight) rules(s facts.Snapshot) {
 	m, r := now.Membership, now.Rollout
 	p.require(m.Action == membership.Wait && m.Reason == reason.MembershipAsExpected, m.Finding)
 	for _, w := range m.Warnings {
-		p.require(w.Reason == reason.EvenNumberOfVoters, w.Finding)
+		p.require(w.Reason == reason.EvenNumberOfVoters || w.Reason == reason.QuorumInOneZone, w.Finding)
 	}
 	p.require(r.Reason == reason.RevisionsCurrent, r.Finding)
 	p.require(r.Create.Allowed, r.Create.Finding)

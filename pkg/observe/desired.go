@@ -12,6 +12,13 @@ import (
 // GrownCondition, on the etcd resource, records that a single node has grown to three voters (rule R1.4).
 const GrownCondition = "EtcdGrownFromSingleNode"
 
+// ZoneCondition, on the etcd resource, says that one zone holds a quorum. While it is True, or False with the reason
+// SpreadReason, it also records that the voters were spread over zones (rule R1.6).
+const (
+	ZoneCondition = "EtcdQuorumInOneZone"
+	SpreadReason  = "SpreadOverZones"
+)
+
 // convertGrowth raises the desired size of a single node that grows (rule R1.4). It needs members, Nodes and Machines. The memory
 // bridges the time until the condition is written and has reached the cache.
 func (c *conversion) convertGrowth() {
@@ -19,6 +26,9 @@ func (c *conversion) convertGrowth() {
 	if etcd := c.Objects.Etcd; etcd.Exists.Holds() {
 		c.s.Grown = c.s.Grown || slices.ContainsFunc(etcd.Value.Status.Conditions, func(c operatorv1.OperatorCondition) bool {
 			return c.Type == GrownCondition && c.Status == operatorv1.ConditionTrue
+		})
+		c.s.WasSpread = slices.ContainsFunc(etcd.Value.Status.Conditions, func(c operatorv1.OperatorCondition) bool {
+			return c.Type == ZoneCondition && (c.Status == operatorv1.ConditionTrue || c.Reason == SpreadReason)
 		})
 	}
 	c.s.Desired, c.s.Grown = facts.NewView(&c.s).Size()

@@ -57,6 +57,7 @@ func (c *conversion) convertMachine(from *machinev1beta1.Machine) facts.Machine 
 		m.NodeRef = facts.NodeName(from.Status.NodeRef.Name)
 	}
 	_, m.ExcludedFromDrain = from.Annotations[excludeAnnotation]
+	c.convertDrain(&m, from)
 	both, hooks := c.Objects.HasBothHooks(from), from.Spec.LifecycleHooks
 	m.Hook = hookOf(from, both)
 	for _, h := range hooks.PreDrain {

@@ -30,6 +30,9 @@ var neverCited = map[string]string{
 	"MachineMigrating":    byMigration,
 	"WaitingForMigration": byMigration,
 
+	"R4.11": byTables, "DrainingNode": byTables, "DrainTimedOut": byTables, "R1.6": byTables, "QuorumInOneZone": byTables,
+	"TooFewMasters": byTables, "WaitingForReplacementMaster": byTables, "WaitingForReplacementArbiter": byTables,
+
 	"R21.2": byGate, "R21.3": byGate, "R10.6": byGate,
 	"PeerLinkUnknown": byGate, "WaitingForPeerLink": byGate, "LearnerWaitsForPeerLink": byGate, "GuardOfSpareVoter": byGate,
 	"LeaderLeavesBrokenLink": byGate, "WaitingForOpenCall": byGate, "OpenCallsUnknown": byGate, "RestartingAtNewAddress": byGate,
@@ -53,6 +56,8 @@ var neverCited = map[string]string{
 }
 
 const byMigration = "no Machine of a world migrates; the model and the tables of pkg/decide test it"
+
+const byTables = "a world has no arbiter, no Cluster API and no record of zones; the tables of pkg/decide test it"
 
 const byGate = "a world has no links, open calls or new addresses; model.TestModel cites it"
 

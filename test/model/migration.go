@@ -38,7 +38,8 @@ func (e *examiner) checkMigration(s *state, t *truth, m *step) string {
 	}
 	fullStrength := count(t.seen&t.connected) >= max(t.voters, e.desired)
 	for i := range e.slots {
-		if s.slots[i].migrates() && (i == int(m.slot) || changesMember && fullStrength) {
+		leaves := m.kind == opRemove && s.slots[i].machine == deleting
+		if s.slots[i].migrates() && (i == int(m.slot) && !leaves || changesMember && fullStrength) {
 			return "R4.10: a change while machine " + letter(i) + " migrates"
 		}
 	}

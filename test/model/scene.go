@@ -96,6 +96,7 @@ func (sc *scene) draw(w *world, s *state, t *truth) *facts.Snapshot {
 		}
 		if c.node || c.member != noMember || c.linked {
 			nodes = append(nodes, nodeOf(s, i))
+			nodes[len(nodes)-1].Arbiter = w.topology == facts.HighlyAvailableArbiter && i == w.voters-1
 		}
 		if c.node {
 			status := facts.NodeStatus{Node: nodeNames[i], Current: int(c.current), Installing: facts.Known(c.installer != noInstaller)}

@@ -63,6 +63,8 @@ type Snapshot struct {
 	Desired Desired
 	// Grown: a single node has had three voters, so three stay desired whatever becomes of its Nodes (rule R1.4).
 	Grown bool `json:",omitempty"`
+	// WasSpread: the operator has recorded that no zone held a quorum of the voters (rule R1.6).
+	WasSpread bool `json:",omitempty"`
 	// Topology is status.controlPlaneTopology of Infrastructure cluster.
 	Topology Topology
 	// ExternalEtcd says, for DualReplica, whether the etcd outside the cluster has taken over: condition
@@ -258,6 +260,10 @@ type Machine struct {
 	ClusterAPI bool `json:",omitempty"`
 	// Migrating: neither API is in charge of the Machine at the moment (rule R4.10).
 	Migrating bool `json:",omitempty"`
+	// DrainSkipped: the Machine is deleting, and Cluster API will destroy its host without a drain. DrainingFor is how
+	// long ago the operator began its own (rule R4.11).
+	DrainSkipped bool          `json:",omitempty"`
+	DrainingFor  time.Duration `json:",omitempty"`
 }
 
 // Node is one Node and the etcd pod on it.

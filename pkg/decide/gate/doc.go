@@ -5,6 +5,7 @@
 //	restart.go  installs, new addresses, defragmentations and holds
 //	drain.go    the PodDisruptionBudget and the guards
 //	remove.go   removals, repairs and advice
+//	role.go     which role may stand in for which
 //	quorum.go   who stays, and whether they can elect a leader; calls that may still land
 //	leader.go   who may get a vote, and who may get leadership
 //

@@ -62,7 +62,7 @@ func Successors(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember
 // IsArbiter reports whether a member runs on an arbiter node, which is small and often far from the others.
 func IsArbiter(v *facts.View, m *facts.HostedMember) bool {
 	node := cmp.Or(m.Node, v.Node(facts.NodeName(m.Name)))
-	return node != nil && node.Arbiter
+	return node != nil && node.Arbiter || m.Machine != nil && m.Machine.Arbiter
 }
 
 // AnyCanLead reports whether all other healthy voters may take over from a leader, so that an election is safe too.

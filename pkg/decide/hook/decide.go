@@ -16,9 +16,9 @@ func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
 //	R3          A nodeRef that the Machine contradicts is reported.
 //	R4.1, R4.2  A Machine that is not deleting gains the hook, or has its owner repaired.
 //	R4.3        A deleting Machine never gains it, whoever removed it: that is the escape hatch.
-//	R4.4        A deleting Machine loses it when, and only when, no member is owned by it (invariant I8); nothing else
-//	            holds that back (L1).
+//	R4.4        A deleting Machine loses it when, and only when, no member is owned by it (invariant I8, L1).
 //	R4.10       A Machine that migrates between the Machine API and Cluster API is left alone.
+//	R4.11       Where Cluster API skips the drain, the operator drains the node before it removes the hook.
 func DecideView(v *facts.View) Decision {
 	var d Decision
 	for _, doubted := range v.DoubtedNodeRefs {
@@ -72,8 +72,33 @@ func decideHook(v *facts.View, machine *facts.Machine, hosting facts.Fact, membe
 		}
 		return verdict
 	default:
+		return release(v, machine)
+	}
+}
+
+// drainTimeout is how long pods and their budgets can hold a Machine of Cluster API (rule R4.11).
+const drainTimeout = 10 * time.Minute
+
+// release removes the hook of a Machine without a member. No pod can stop on a node that is not Ready, and a node that
+// has a member or another Machine is not this Machine's to drain.
+func release(v *facts.View, machine *facts.Machine) Verdict {
+	if machine.DrainSkipped && !v.NodeList.Holds() {
+		return refused(RemoveHook, reason.NodesUnknown)
+	}
+	node := v.Node(machine.NodeRef)
+	if !machine.DrainSkipped || !node.IsReady() {
 		return allowed(RemoveHook, reason.RemovingHook)
 	}
+	hosts, _ := v.MemberOn(node.Name)
+	if own, _ := v.MachineOfNode(node); own != machine || hosts.Holds() {
+		return allowed(RemoveHook, reason.RemovingHook)
+	}
+	verdict := allowed(RemoveHook, reason.DrainTimedOut)
+	if machine.DrainingFor < drainTimeout {
+		verdict.Reason, verdict.Drain = reason.DrainingNode, node.Name
+	}
+	verdict.Other = string(node.Name)
+	return verdict
 }
 
 // wanted is the action that is held back while the Machine API is unknown, or the Machine migrates.

@@ -31,6 +31,8 @@ type Verdict struct {
 	Action Action
 	// Member is the member that the Machine hosts; 0 when none is known.
 	Member facts.MemberID
+	// Drain is the node that must be drained before the hook is removed (rule R4.11); empty for none.
+	Drain facts.NodeName `json:",omitempty"`
 	// Refused is the action that the Finding refuses; None when nothing was to be done.
 	Refused Action
 	reason.Finding

@@ -93,20 +93,14 @@ func bridge(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
 }
 
 // fasterThan returns the voters whose disks are known not to be slow, and to be much faster than the leader's. The
-// fastest is first, and an arbiter last.
+// fastest is first. An arbiter is never among them: it is a worse leader than a master with a slow disk.
 func fasterThan(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember {
 	var faster []*facts.HostedMember
 	for _, m := range v.SortedMembers {
-		if !m.Learner && m.Syncs.Slow().Fails() && m.Syncs.Worst <= leader.Syncs.Best/factor {
+		if !m.Learner && !gate.IsArbiter(v, m) && m.Syncs.Slow().Fails() && m.Syncs.Worst <= leader.Syncs.Best/factor {
 			faster = append(faster, m)
 		}
 	}
-	rank := func(m *facts.HostedMember) time.Duration {
-		if gate.IsArbiter(v, m) {
-			return m.Syncs.Worst + time.Hour
-		}
-		return m.Syncs.Worst
-	}
-	slices.SortStableFunc(faster, func(a, b *facts.HostedMember) int { return cmp.Compare(rank(a), rank(b)) })
+	slices.SortStableFunc(faster, func(a, b *facts.HostedMember) int { return cmp.Compare(a.Syncs.Worst, b.Syncs.Worst) })
 	return faster
 }

@@ -80,6 +80,8 @@ func TestDecide(t *testing.T) {
 		"not from an old host":                    {edits{syncs(a, 0, 0)}, "", reason.LeaderNotSlow},
 		"not on a report that contradicts itself": {edits{syncs(a, 100*ms, ms)}, "", reason.LeaderNotSlow},
 		"not to an old host":                      {edits{syncs(b, 0, 0), syncs(c, 0, 0)}, "", reason.NoFasterDisk},
+		"past an arbiter":                         {edits{world.Arbiter(c)}, b, moves},
+		"never to an arbiter":                     {edits{world.Arbiter(c), syncs(b, 0, 0)}, "", reason.NoFasterDisk},
 		"past an old host":                        {edits{syncs(c, 0, 0)}, b, moves},
 		"at four times":                           {edits{syncs(b, 0, 0), syncs(c, 1, 25*ms)}, c, moves},
 		"not below four times":                    {edits{syncs(b, 0, 0), syncs(c, ms, 25*ms+1)}, "", reason.NoFasterDisk},

@@ -80,6 +80,7 @@ func (p *draft) decide() Decision {
 	}
 	p.warnOfAlarms()
 	p.warnOfCluster()
+	p.warnOfPlacement()
 	p.warnOfCauses()
 	p.considerAddresses()
 	p.considerRemovals()

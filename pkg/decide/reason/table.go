@@ -9,6 +9,7 @@ type Rule string
 const (
 	R1_3  Rule = "R1.3"
 	R1_5  Rule = "R1.5"
+	R1_6  Rule = "R1.6"
 	R2_2  Rule = "R2.2"
 	R2_3  Rule = "R2.3"
 	R3    Rule = "R3"
@@ -19,6 +20,7 @@ const (
 	R4_6  Rule = "R4.6"
 	R4_7  Rule = "R4.7"
 	R4_10 Rule = "R4.10"
+	R4_11 Rule = "R4.11"
 	R5    Rule = "R5"
 	R5_1  Rule = "R5.1"
 	R5_2  Rule = "R5.2"
@@ -104,6 +106,8 @@ const (
 	MemberOfAnotherCluster   Reason = "MemberOfAnotherCluster"
 	TooManyControlPlaneNodes Reason = "TooManyControlPlaneNodes"
 	EvenNumberOfVoters       Reason = "EvenNumberOfVoters"
+	QuorumInOneZone          Reason = "QuorumInOneZone"
+	TooFewMasters            Reason = "TooFewMasters"
 )
 
 // Membership: what is done.
@@ -132,6 +136,8 @@ const (
 	WaitingForVotersOnNodes       Reason = "WaitingForVotersOnNodes"
 	DesiredReplicasUnknown        Reason = "DesiredReplicasUnknown"
 	WaitingForReplacementVoter    Reason = "WaitingForReplacementVoter"
+	WaitingForReplacementMaster   Reason = "WaitingForReplacementMaster"
+	WaitingForReplacementArbiter  Reason = "WaitingForReplacementArbiter"
 	WaitingForRemainingVoters     Reason = "WaitingForRemainingVoters"
 	RevisionUnknown               Reason = "RevisionUnknown"
 	VoterNodeUnknown              Reason = "VoterNodeUnknown"
@@ -214,6 +220,8 @@ const (
 	AddingHook                      Reason = "AddingHook"
 	RepairingHook                   Reason = "RepairingHook"
 	RemovingHook                    Reason = "RemovingHook"
+	DrainingNode                    Reason = "DrainingNode"
+	DrainTimedOut                   Reason = "DrainTimedOut"
 	HookHoldsMember                 Reason = "HookHoldsMember"
 	HostedMemberUnknown             Reason = "HostedMemberUnknown"
 	HookStripped                    Reason = "HookStripped"
@@ -519,6 +527,13 @@ var Entries = []Entry{
 		Message: "etcd has an even number of voters: {have} tolerate no more failures than {need}",
 		Unblock: "unless a replacement is under way, add one control-plane node; for fewer members, stop no host yet, " +
 			"but set {other} and follow docs/replace-machine.md#scale"},
+	{Reason: QuorumInOneZone, Rule: R1_6, Group: "Facts",
+		Message: "the voters were spread over zones, but zone {subject} holds a quorum of them: etcd stops if that zone fails",
+		Unblock: "replace a control-plane node of that zone with one in another zone (docs/replace-machine.md#roles-and-zones)"},
+	{Reason: TooFewMasters, Rule: R6_3, Group: "Facts",
+		Message:       "etcd has the desired number of voters, but only {have} of {need} masters: an arbiter runs no API server",
+		Unblock:       "add a control-plane node that is not an arbiter (docs/replace-machine.md#roles-and-zones)",
+		DegradedAfter: 60 * time.Minute},
 	{Reason: MembershipAsExpected, Rule: R5, Group: "Membership: what is done",
 		Message: "{have} of {need} voters are healthy, and no member is waiting to join or leave",
 		Unblock: Nothing},
@@ -589,6 +604,14 @@ var Entries = []Entry{
 		Message: "removing {subject} would leave {have} of {need} desired voters",
 		Unblock: "create a replacement control-plane Machine and wait until its member is a voter; to shrink the control plane " +
 			"instead, lower the desired number of replicas (docs/replace-machine.md#scale)", DegradedAfter: 60 * time.Minute},
+	{Reason: WaitingForReplacementMaster, Rule: R6_3, Group: "Membership: removals that wait",
+		Message: "removing {subject} would leave {have} of {need} masters: a spare arbiter does not replace a master",
+		Unblock: "create a master Machine unless one is waiting; its member gets a vote once you have retired the spare " +
+			"arbiter (docs/replace-machine.md#roles-and-zones)", DegradedAfter: 60 * time.Minute},
+	{Reason: WaitingForReplacementArbiter, Rule: R6_3, Group: "Membership: removals that wait",
+		Message: "removing arbiter {subject} would leave a quorum of the voters in zone {other}",
+		Unblock: "create an arbiter Machine in the zone of {subject} unless one is waiting; its member gets a vote once you " +
+			"have retired a master in zone {other} (docs/replace-machine.md#roles-and-zones)", DegradedAfter: 60 * time.Minute},
 	{Reason: WaitingForRemainingVoters, Rule: R6_2, Group: "Membership: removals that wait",
 		Message:    "{subject} cannot be removed while voter {other} is not healthy",
 		Unblock:    "check the node and the etcd pod of {other} with `oc get pods -n openshift-etcd -o wide`",
@@ -705,7 +728,8 @@ var Entries = []Entry{
 		Message: "the membership change for {subject} is waiting until Machine {other} has migrated between the Machine API and " +
 			"Cluster API",
 		Unblock: "wait; if the migration does not finish, check the Synchronized condition in " +
-			"`oc describe machines.machine.openshift.io {other} -n openshift-machine-api`", DegradedAfter: 10 * time.Minute},
+			"`oc describe machines.machine.openshift.io {other} -n openshift-machine-api`, or cancel it " +
+			"(docs/troubleshooting.md#a-migration-is-stuck)", DegradedAfter: 10 * time.Minute},
 	{Reason: NodeMissing, Rule: R7_1, Group: "Membership: promotions and adds that wait",
 		Message: "the Node of {subject} does not exist or could not be read",
 		Unblock: "if the Node was deleted, run `sudo systemctl restart kubelet` on its host so that it registers again", DegradedAfter: 30 * time.Minute},
@@ -824,6 +848,13 @@ var Entries = []Entry{
 	{Reason: RemovingHook, Rule: R4_4, Group: "Hooks",
 		Message: "the deletion hook is being removed from Machine {subject}, which no longer hosts a member",
 		Unblock: Nothing},
+	{Reason: DrainingNode, Rule: R4_11, Group: "Hooks",
+		Message: "Machine {subject} no longer hosts a member, and the operator is draining node {other} because Cluster API would not",
+		Unblock: "wait, for at most 10 minutes; `oc get pods -A --field-selector spec.nodeName={other}` shows the pods that are left"},
+	{Reason: DrainTimedOut, Rule: R4_11, Group: "Hooks",
+		Message: "the deletion hook is being removed from Machine {subject}, although the drain of node {other} did not finish " +
+			"in 10 minutes",
+		Unblock: Nothing},
 	{Reason: HookHoldsMember, Rule: R4_4, Group: "Hooks",
 		Message: "the deletion of Machine {subject} is on hold because it still hosts member {other}",
 		Unblock: "the ClusterMemberControllerProgressing condition says what the removal of {other} is waiting for"},
@@ -844,7 +875,8 @@ var Entries = []Entry{
 	{Reason: MachineMigrating, Rule: R4_10, Group: "Hooks",
 		Message: "Machine {subject} is migrating between the Machine API and Cluster API, so its deletion hook is left unchanged",
 		Unblock: "wait; if the migration does not finish, check the Synchronized condition in " +
-			"`oc describe machines.machine.openshift.io {subject} -n openshift-machine-api`", DegradedAfter: 10 * time.Minute},
+			"`oc describe machines.machine.openshift.io {subject} -n openshift-machine-api`, or cancel it " +
+			"(docs/troubleshooting.md#a-migration-is-stuck)", DegradedAfter: 10 * time.Minute},
 	{Reason: MachineReleased, Rule: R4_4, Group: "Hooks",
 		Message: "Machine {subject} is being deleted, and etcd no longer blocks that",
 		Unblock: Nothing},
@@ -1106,7 +1138,7 @@ var Entries = []Entry{
 		Message: "leadership moves from {subject} to {other}, whose disk is much faster, once no backup or consistency check is running",
 		Unblock: Nothing},
 	{Reason: NoFasterDisk, Rule: R18_5, Group: "Slow disks",
-		Message: "{subject} stays the leader: no other voter is known to have a disk that is not slow and 4 times as fast",
+		Message: "{subject} stays the leader: no other master is known to have a disk that is not slow and 4 times as fast",
 		Unblock: "check the storage of all control-plane nodes"},
 	{Reason: LeaderMoveHeld, Rule: R18_5, Group: "Slow disks",
 		Message: "{subject} stays the leader because of {other}",

@@ -30,13 +30,18 @@ func (c *controller) annotate(ctx context.Context, machine *machinev1beta1.Machi
 		clusterapi.PreDrainPrefix + observe.HookName:     owner,
 		clusterapi.PreTerminatePrefix + observe.HookName: owner,
 	}
-	patch, err := json.Marshal(map[string]any{"metadata": metadata})
-	if err == nil {
-		machines := c.dynamic.Resource(machine.GroupVersionKind().GroupVersion().WithResource("machines")).Namespace(machine.Namespace)
-		_, err = machines.Patch(ctx, machine.Name, types.MergePatchType, patch, metav1.PatchOptions{FieldManager: Name})
-	}
-	if err != nil {
+	if err := c.patchMetadata(ctx, machine, metadata); err != nil {
 		return fmt.Errorf("write the hooks of Machine %s in %s: %w", machine.Name, machine.Namespace, err)
 	}
 	return nil
+}
+
+func (c *controller) patchMetadata(ctx context.Context, machine *machinev1beta1.Machine, metadata map[string]any) error {
+	patch, err := json.Marshal(map[string]any{"metadata": metadata})
+	if err != nil {
+		return err
+	}
+	machines := c.dynamic.Resource(machine.GroupVersionKind().GroupVersion().WithResource("machines")).Namespace(machine.Namespace)
+	_, err = machines.Patch(ctx, machine.Name, types.MergePatchType, patch, metav1.PatchOptions{FieldManager: Name})
+	return err
 }

@@ -67,6 +67,9 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 		}
 	}
 	r.Next = c.strips.nextWrite(p.Snapshot.ObservedAt)
+	if slices.ContainsFunc(p.Hooks.Machines, func(v hook.Verdict) bool { return v.Drain != "" }) {
+		r.Next = c.Clock.Now().Add(drainInterval)
+	}
 	r.Findings = c.strips.lines()
 	for _, v := range slices.Concat(p.Hooks.Warnings, p.Hooks.Machines) {
 		if v.Reason != reason.HookStripped {
@@ -98,6 +101,12 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, decided hook.Ve
 		if decided.Action != hook.RemoveHook && c.mustWait(machine) {
 			return nil
 		}
+		if decided.Drain != "" {
+			if empty, err := c.drain(ctx, machine, decided.Drain); !empty {
+				return err
+			}
+			decided.Reason = reason.RemovingHook
+		}
 		if err := c.write(ctx, machine, decided.Action, now.Objects.HasBothHooks(machine)); err != nil {
 			return err
 		}
@@ -106,7 +115,11 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, decided hook.Ve
 		if decided.Action != hook.RemoveHook {
 			c.strips.wrote(decided.Machine, decided.UID)
 		}
-		c.eventOn(machine, corev1.EventTypeNormal, decided.Message())
+		eventType := corev1.EventTypeNormal
+		if decided.Reason == reason.DrainTimedOut {
+			eventType = corev1.EventTypeWarning
+		}
+		c.eventOn(machine, eventType, decided.Message())
 		return nil
 	})
 }
@@ -120,7 +133,7 @@ func outdated(err error) bool {
 // confirmed returns the Machine of a verdict as it was read live, or nil if the same is not to be done with it any more.
 func confirmed(now *pass.Pass, decided hook.Verdict) *machinev1beta1.Machine {
 	if !slices.ContainsFunc(now.Hooks.Machines, func(v hook.Verdict) bool {
-		return v.Machine == decided.Machine && v.UID == decided.UID && v.Action == decided.Action
+		return v.Machine == decided.Machine && v.UID == decided.UID && v.Action == decided.Action && v.Drain == decided.Drain
 	}) {
 		return nil
 	}
@@ -153,7 +166,8 @@ func progress(p *pass.Pass) []reason.Finding {
 	view := facts.NewView(&p.Snapshot)
 	for _, v := range p.Hooks.Machines {
 		switch f := decide.OfMachine(view, v); f.Reason {
-		case reason.RemovingHook, reason.HostedMemberUnknown, reason.MachineHeldByAnotherHook, reason.MachineHeldByCordonedNode:
+		case reason.RemovingHook, reason.DrainingNode, reason.HostedMemberUnknown,
+			reason.MachineHeldByAnotherHook, reason.MachineHeldByCordonedNode:
 			all = append(all, f)
 		case reason.MachineMigrating:
 			if v.Refused != hook.None {

@@ -68,6 +68,11 @@ func progress(p *pass.Pass, wait reason.Finding) []pass.Line {
 	if d.Reason == reason.WaitingForNode {
 		lines = append(lines, say(p, d.Finding))
 	}
+	for _, w := range d.Warnings {
+		if w.Reason == reason.TooFewMasters {
+			lines = append(lines, say(p, w.Finding))
+		}
+	}
 	for _, r := range d.Refused {
 		// A member that should go and has no Machine is under way by itself. Where no Machine has a member, a host that
 		// reboots is nothing under way.

@@ -24,13 +24,14 @@ func New() pass.Controller {
 	return pass.Controller{Name: Name, Act: nothing, Conditions: conditions}
 }
 
-// conditions leaves both conditions as they are unless the pass has read the members and the etcd resource.
+// conditions leaves the conditions as they are unless the pass has read the members and the etcd resource.
 func conditions(p *pass.Pass, _, _ []pass.Line) []operatorv1.OperatorCondition {
 	if !p.Snapshot.MemberList.Holds() || !p.Objects.Etcd.Exists.Holds() {
 		return nil
 	}
+	view := facts.NewView(&p.Snapshot)
 	var even, grown []pass.Line
-	if f := membership.EvenVoters(facts.NewView(&p.Snapshot)); f.Reason != "" {
+	if f := membership.EvenVoters(view); f.Reason != "" {
 		even = pass.Say(f)
 		if p.Etcd.GrowsBack() {
 			// The missing members join by themselves (rule R17.9).
@@ -40,5 +41,18 @@ func conditions(p *pass.Pass, _, _ []pass.Line) []operatorv1.OperatorCondition {
 	if p.Snapshot.Grown {
 		grown = []pass.Line{{Reason: "Grown", Text: "etcd has grown from a single node: 3 voters are desired, although the install-config says 1"}}
 	}
-	return []operatorv1.OperatorCondition{pass.Condition(evenCondition, even), pass.Condition(observe.GrownCondition, grown)}
+	return []operatorv1.OperatorCondition{
+		pass.Condition(evenCondition, even), pass.Condition(observe.GrownCondition, grown), zoneCondition(view),
+	}
+}
+
+func zoneCondition(view *facts.View) operatorv1.OperatorCondition {
+	if f := membership.QuorumInOneZone(view); f.Reason != "" {
+		return pass.Condition(observe.ZoneCondition, pass.Say(f))
+	}
+	condition := pass.Condition(observe.ZoneCondition, nil)
+	if view.IsSpread() {
+		condition.Reason = observe.SpreadReason
+	}
+	return condition
 }

@@ -74,3 +74,27 @@ func TestNoNodeIsAskedForWhileARestoredClusterGrowsBack(t *testing.T) {
 		}
 	}
 }
+
+// Each pass is made by a new operator, which knows only the conditions of the one before.
+func TestAQuorumInOneZoneIsReportedAcrossRestarts(t *testing.T) {
+	etcd := &operatorv1.Etcd{}
+	for i, step := range []struct {
+		zoneOfC string
+		leaving bool
+		want    string
+	}{
+		{"x", false, "False AsExpected"},
+		{"z", false, "False SpreadOverZones"},
+		{"x", true, "False SpreadOverZones"},
+		{"x", false, "True QuorumInOneZone"},
+		{"x", false, "True QuorumInOneZone"},
+		{"z", false, "False SpreadOverZones"},
+	} {
+		seen, _ := observe.Snapshot(observe.Pass{Objects: observe.Objects{Etcd: observe.Found(etcd)}}, observe.ElapsedMemory())
+		etcd.Status.Conditions = conditionsOf(world.InZone("x", world.A), world.InZone("y", world.B), world.InZone(step.zoneOfC, world.C),
+			func(w *world.World) { w.WasSpread, w.Machine(world.C).Deleting = seen.WasSpread, step.leaving })
+		if got := v1helpers.FindOperatorCondition(etcd.Status.Conditions, observe.ZoneCondition); string(got.Status)+" "+got.Reason != step.want {
+			t.Errorf("step %d: got %+v, want %s", i, got, step.want)
+		}
+	}
+}

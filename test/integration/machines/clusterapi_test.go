@@ -239,6 +239,20 @@ func TestClusterAPIAppearsAndItsMachinesAreProtected(t *testing.T) {
 	s.deleteTwin(a)
 	s.wantAfterPass(a, bothHooks)
 	s.leave(a)
+
+	t.Log("They also stay until the node is drained, which the operator's ClusterRole allows.")
+	onNode := s.kube.CoreV1().Pods(clusterapi.Namespace)
+	s.create(`{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: openshift-cluster-api}}`)
+	s.create(`{apiVersion: v1, kind: Pod, metadata: {name: tenant, namespace: openshift-cluster-api}, ` +
+		`spec: {nodeName: node-a, containers: [{name: c, image: any}]}}`)
+	s.wantAfterPass(a, bothHooks)
+	if must(onNode.Get(t.Context(), "tenant", metav1.GetOptions{}))(t).DeletionTimestamp == nil ||
+		!must(s.kube.CoreV1().Nodes().Get(t.Context(), "node-a", metav1.GetOptions{}))(t).Spec.Unschedulable {
+		t.Fatal("the pod is not evicted, or the node is not cordoned")
+	}
+	if err := onNode.Delete(t.Context(), "tenant", *metav1.NewDeleteOptions(0)); err != nil {
+		t.Fatal(err)
+	}
 	s.wantAfterPass(a, "")
 
 	t.Log("A Machine that exists only in Cluster API gets them, unless it is deleted right before the write.")
