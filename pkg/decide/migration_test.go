@@ -117,7 +117,7 @@ func TestTheOperatorDrainsOnlyALivingNodeThatIsTheMachinesOwn(t *testing.T) {
 		"the Node is gone":     {edits{left, w.NodeGone(w.A)}, reason.RemovingHook},
 		"it names a voter's":   {edits{left, names(w.A, w.B)}, reason.RemovingHook},
 		"it names a new one's": {edits{left, w.Waiting(w.D), names(w.A, w.D)}, reason.RemovingHook},
-		"Nodes are unknown":    {edits{left, func(world *w.World) { world.NodeList = facts.Unknown }}, reason.NodesUnknown},
+		"Nodes are unknown":    {edits{left, func(world *w.World) { world.NodeList = facts.Unknown }}, reason.HostedMemberUnknown},
 	} {
 		skipped := w.Machine(w.A, func(m *facts.Machine) { m.ClusterAPI, m.DrainSkipped = true, true })
 		got := decide.About(w.New(append(edits{w.Deleting(w.A), skipped}, row.edits...)...)).Hooks.Machines[0]

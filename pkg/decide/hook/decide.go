@@ -82,9 +82,6 @@ const drainTimeout = 10 * time.Minute
 // release removes the hook of a Machine without a member. No pod can stop on a node that is not Ready, and a node that
 // has a member or another Machine is not this Machine's to drain.
 func release(v *facts.View, machine *facts.Machine) Verdict {
-	if machine.DrainSkipped && !v.NodeList.Holds() {
-		return refused(RemoveHook, reason.NodesUnknown)
-	}
 	node := v.Node(machine.NodeRef)
 	if !machine.DrainSkipped || !node.IsReady() {
 		return allowed(RemoveHook, reason.RemovingHook)

@@ -58,12 +58,15 @@ func (x *drainBench) serve(action clienttesting.Action) (bool, runtime.Object, e
 		if got := action.ListRestrictions.Fields.String(); got != "spec.nodeName=node-a" {
 			x.t.Errorf("pods are listed by %q", got)
 		}
+		if x.listError != nil {
+			return true, nil, x.listError
+		}
 		list := &unstructured.UnstructuredList{}
 		for i := range x.pods {
 			pod, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&x.pods[i])
 			list.Items = append(list.Items, unstructured.Unstructured{Object: pod})
 		}
-		return true, list, x.listError
+		return true, list, nil
 	case clienttesting.CreateActionImpl:
 		name := action.Object.(*unstructured.Unstructured).GetName()
 		x.calls = append(x.calls, action.Subresource+" "+name)
