@@ -18,6 +18,7 @@ var notPlayed = map[string]string{
 	"disable-etcd.sh":               "disabled-and-forgotten disables a member",
 	"etcd-member.previous":          "a host has that binary only after an upgrade",
 	"annotate machines.cluster.x-k": "cluster-api-escape-hatch removes the same hooks",
+	`{"authoritativeAPI":`:          "no migration gets stuck in the lab",
 }
 
 func TestScenariosRunTheCommandsOfTheManual(t *testing.T) {
