@@ -23,6 +23,9 @@ const (
 	// endpointTimeout is etcdctl's own timeout for each endpoint, and execTimeout what is added for reaching the pod.
 	endpointTimeout = 5 * time.Second
 	execTimeout     = 5 * time.Second
+	// stragglerTimeout is how long the other pods may take once a majority has listed the members. One on a dead host
+	// would delay every reading by the two timeouts above.
+	stragglerTimeout = 2 * time.Second
 )
 
 // answer is what `etcdctl member list` gave in one pod.
@@ -35,20 +38,11 @@ type answer struct {
 
 // etcdInfo adds the files of etcd_info. It asks every member for its member list, because after a split brain they differ.
 func (c *Cluster) etcdInfo(ctx context.Context, found *files, pods []corev1.Pod) {
-	answers := make([]answer, len(pods))
-	var all sync.WaitGroup
-	for i, pod := range pods {
-		all.Go(func() {
-			a := &answers[i]
-			a.pod = pod.Name
-			a.text, a.err = c.etcdctl(ctx, a.pod, []string{localMember}, "member_list")
-			// Without quorum there is no list.
-			_ = json.Unmarshal(a.text, a)
-		})
-	}
-	all.Wait()
-	best, endpoints := choose(answers, pods)
+	best, endpoints := choose(memberLists(pods, func(pod string) ([]byte, error) {
+		return c.etcdctl(ctx, pod, []string{localMember}, "member_list")
+	}), pods)
 	found.add("etcd_info/member_list.json", best.text, best.err)
+	var all sync.WaitGroup
 	for command, endpoints := range map[string][]string{
 		"endpoint_status": endpoints, "endpoint_health": endpoints, "alarm_list": {localMember},
 	} {
@@ -61,6 +55,34 @@ func (c *Cluster) etcdInfo(ctx context.Context, found *files, pods []corev1.Pod)
 		})
 	}
 	all.Wait()
+}
+
+// memberLists asks all pods at once. It leaves stragglers to their own timeout: a WebSocket handshake cannot be cancelled.
+func memberLists(pods []corev1.Pod, ask func(pod string) ([]byte, error)) (answers []answer) {
+	arrived := make(chan answer, len(pods))
+	for _, pod := range pods {
+		go func() {
+			a := answer{pod: pod.Name}
+			a.text, a.err = ask(a.pod)
+			// Without quorum there is no list.
+			_ = json.Unmarshal(a.text, &a)
+			arrived <- a
+		}()
+	}
+	var late <-chan time.Time
+	for lists, waiting := 0, true; waiting && len(answers) < len(pods); {
+		select {
+		case a := <-arrived:
+			answers, lists = append(answers, a), lists+min(len(a.Members), 1)
+			if late == nil && lists > len(pods)/2 {
+				late = time.After(stragglerTimeout)
+			}
+		case <-late:
+			waiting = false
+		}
+	}
+	slices.SortFunc(answers, func(a, b answer) int { return strings.Compare(a.pod, b.pod) })
+	return answers
 }
 
 // choose returns the answer with the longest member list, and the endpoints of all lists, or else of all pods.

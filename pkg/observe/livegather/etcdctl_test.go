@@ -5,6 +5,8 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 )
@@ -40,5 +42,27 @@ func TestWhichPodAndEndpointsAreAsked(t *testing.T) {
 	}
 	if best, _ := choose(nil, nil); best.err == nil {
 		t.Error("without a pod there is no error")
+	}
+}
+
+func TestASlowPodIsAwaitedUnlessAMajorityHasAnswered(t *testing.T) {
+	pods := make([]corev1.Pod, 3)
+	pods[0].Name, pods[1].Name, pods[2].Name = "a", "b", "slow"
+	for ofB, want := range map[string]int{`{"members": [{}]}`: 2, "": 3} {
+		synctest.Test(t, func(t *testing.T) {
+			answers := memberLists(pods, func(pod string) ([]byte, error) {
+				switch pod {
+				case "b":
+					return []byte(ofB), nil
+				case "slow":
+					time.Sleep(execTimeout)
+				}
+				return []byte(`{"members": [{}]}`), nil
+			})
+			if len(answers) != want || answers[0].pod != "a" {
+				t.Errorf("if b prints %q: got %+v, want %d answers", ofB, answers, want)
+			}
+			time.Sleep(execTimeout)
+		})
 	}
 }
