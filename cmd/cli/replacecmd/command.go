@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 	"os/signal"
 	"slices"
@@ -14,8 +15,10 @@ import (
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	utilnet "k8s.io/apimachinery/pkg/util/net"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/replacement"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
@@ -36,7 +39,8 @@ func New(connection *command.Connection) *cobra.Command {
 		Use:   "replace NODE",
 		Short: "Replace the Machine of a control-plane node, and follow it to the end",
 		Long: `Checks that the operator can replace the node safely, creates a copy of its Machine unless a ControlPlaneMachineSet
-will, deletes the old Machine, and prints each step until the new member votes and the old Machine is gone.
+will or a spare fits, deletes the old Machine, and prints each step until the new member votes and the old Machine is
+gone. If the host has died, run it at once.
 
 NODE is the name of the node or of its Machine. You can interrupt the command at any time: run it again to continue.`,
 		Example: "  oc etcd replace master-0 --dry-run\n  oc etcd replace master-0",
@@ -55,8 +59,8 @@ NODE is the name of the node or of its Machine. You can interrupt the command at
 			}
 			ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
 			defer stop()
-			r := run{cluster: cluster, name: args[0], out: c.OutOrStdout()}
-			if err = r.replace(ctx, dryRun); err != nil && ctx.Err() != nil {
+			r := run{cluster: cluster, name: args[0], out: c.OutOrStdout(), dryRun: dryRun}
+			if err = r.replace(ctx); err != nil && ctx.Err() != nil {
 				return errors.New("interrupted; etcd is not harmed, and the same command continues the replacement")
 			}
 			return err
@@ -70,8 +74,14 @@ NODE is the name of the node or of its Machine. You can interrupt the command at
 type run struct {
 	cluster *livegather.Cluster
 	out     io.Writer
-	// name is the argument, and old the Machine that it meant when the run began; empty if that was gone.
+	dryRun  bool
+	// name is the argument. Once it is resolved, old is the Machine that it means; empty if that was gone.
 	name, old string
+	resolved  bool
+	// fresh is the Machine that was last chosen to take over.
+	fresh facts.MachineName
+	// planned: the plan was printed.
+	planned bool
 	// created: this run has created a Machine. deleted: it has seen the old one deleting, so that a later Machine of
 	// that name is another one.
 	created, deleted bool
@@ -79,54 +89,30 @@ type run struct {
 	shown []string
 }
 
-func (r *run) replace(ctx context.Context, dryRun bool) error {
-	now, err := r.read(ctx, true)
-	if err != nil {
-		return err
-	}
-	if now.Action == replacement.Refuse || now.Action == replacement.Blocked && (dryRun || !now.Begun) {
-		return now.refusal()
-	}
-	// The API server checks rights and admission, so that the run does not stop halfway.
-	for _, action := range now.writes() {
-		if err := r.write(ctx, now, action, true); err != nil {
-			return err
+// replace takes steps until the replacement is done, or needs an administrator.
+func (r *run) replace(ctx context.Context) error {
+	var changes <-chan struct{}
+	for lastRead, reached := time.Now(), false; ; {
+		now, err := r.read(ctx)
+		// A reading that was cancelled would show every member as down.
+		if ctx.Err() != nil {
+			return ctx.Err()
 		}
-	}
-	for _, line := range now.plan(r.name) {
-		fmt.Fprintln(r.out, explain.Printable(line))
-	}
-	if dryRun {
-		fmt.Fprintln(r.out, "This was a dry run: nothing was changed.")
-		return nil
-	}
-	return r.follow(ctx, now)
-}
-
-// follow takes steps until the replacement is done, or needs an administrator.
-func (r *run) follow(ctx context.Context, now *reading) error {
-	changes, lastRead := r.cluster.Changes(ctx), time.Now()
-	for err := error(nil); ; now, err = r.read(ctx, false) {
+		over := false
 		if err == nil {
-			lastRead = time.Now()
-			r.show(now.progress()...)
-			switch now.Action {
-			case replacement.Done:
-				r.show(fmt.Sprintf("Done: %s is gone, and etcd has %d healthy voters", r.name, now.view.HealthyVoters))
-				return nil
-			case replacement.Refuse:
-				return now.refusal()
-			case replacement.Create, replacement.Delete:
-				if err = r.write(ctx, now, now.Action, false); permanent(err) {
-					return err
-				}
-			}
+			lastRead, reached = time.Now(), true
+			over, err = r.step(ctx, now)
 		}
-		if err != nil && ctx.Err() == nil {
-			if time.Since(lastRead) > outageTimeout {
-				return fmt.Errorf("%w\nRun the same command again to continue", err)
-			}
-			r.show("Retrying: " + firstLine(err))
+		switch {
+		case over || r.dryRun || ctx.Err() != nil && err != nil || !reached && !outage(err):
+			return err
+		case err != nil && time.Since(lastRead) > outageTimeout:
+			return fmt.Errorf("%w\nRun the same command again to continue", err)
+		case err != nil:
+			r.show(append(r.shown, howToStop, "Retrying: "+firstLine(err))...)
+		}
+		if changes == nil {
+			changes = r.cluster.Changes(ctx)
 		}
 		time.Sleep(settleTime)
 		select {
@@ -136,6 +122,55 @@ func (r *run) follow(ctx context.Context, now *reading) error {
 		case <-time.After(pollInterval):
 		}
 	}
+}
+
+// step acts on one reading. Unless the run is over, an error is worth a retry.
+func (r *run) step(ctx context.Context, now *reading) (over bool, err error) {
+	pending, blocked := now.Action == replacement.Pending, now.Action == replacement.Blocked
+	if now.Action == replacement.Refuse || r.dryRun && (pending || blocked) || blocked && !r.planned && !now.Begun {
+		return true, now.refusal()
+	}
+	if !r.planned && !pending {
+		if err := r.printPlan(ctx, now); err != nil || r.dryRun {
+			return r.dryRun || permanent(err), err
+		}
+	}
+	r.show(now.progress()...)
+	switch now.Action {
+	case replacement.Done:
+		r.print(fmt.Sprintf("Done: %s is gone, and etcd has %d healthy voters", r.name, now.view.HealthyVoters))
+		return true, nil
+	case replacement.Create, replacement.Delete:
+		err = r.write(ctx, now, now.Action, false)
+	}
+	return permanent(err), err
+}
+
+func (r *run) printPlan(ctx context.Context, now *reading) error {
+	// The API server checks rights and admission, so that the run does not stop halfway.
+	for _, action := range now.writes() {
+		if err := r.write(ctx, now, action, true); err != nil {
+			return err
+		}
+	}
+	for _, line := range now.plan(r.name) {
+		fmt.Fprintln(r.out, explain.Printable(line))
+	}
+	if r.dryRun {
+		fmt.Fprintln(r.out, "This was a dry run: nothing was changed.")
+	}
+	r.planned, r.shown = true, append(r.shown, now.Notes...)
+	return nil
+}
+
+// outage reports whether a request failed as it does just after a host has died, and not for a wrong kubeconfig.
+func outage(err error) bool {
+	if status := apierrors.APIStatus(nil); errors.As(err, &status) {
+		return status.Status().Code >= http.StatusInternalServerError || apierrors.IsTooManyRequests(err)
+	}
+	causes := []error{io.EOF, io.ErrUnexpectedEOF, syscall.ECONNRESET, syscall.EHOSTUNREACH}
+	return utilnet.IsTimeout(err) || utilnet.IsHTTP2ConnectionLost(err) ||
+		slices.ContainsFunc(causes, func(cause error) bool { return errors.Is(err, cause) })
 }
 
 // permanent reports whether a write would fail again.

@@ -2,20 +2,13 @@ package replacecmd
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
-	"slices"
-	"strings"
 
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/selection"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/replacement"
 )
@@ -25,7 +18,6 @@ const (
 	replacesAnnotation = "etcd.openshift.io/replaces"
 
 	machinesPath = "/apis/machine.openshift.io/v1beta1/namespaces/openshift-machine-api/machines"
-	hostsPath    = "/apis/metal3.io/v1alpha1/namespaces/openshift-machine-api/baremetalhosts"
 )
 
 var errVanished = errors.New("the new Machine was deleted; start again to create another one")
@@ -81,67 +73,4 @@ func copyOf(old *machinev1beta1.Machine, name string) *machinev1beta1.Machine {
 			Taints:     old.Spec.Taints, ProviderSpec: old.Spec.ProviderSpec, AuthoritativeAPI: old.Spec.AuthoritativeAPI,
 		},
 	}
-}
-
-// addressFields are those in which the providers for vSphere and OpenStack take the address of one host.
-var addressFields = []string{"ipAddrs", "ipAddress", "fixedIp", "floatingIP", "macAddress"}
-
-// staticAddress returns the first field of a providerSpec that has such an address.
-func staticAddress(value any) string {
-	switch value := value.(type) {
-	case []any:
-		for _, item := range value {
-			if field := staticAddress(item); field != "" {
-				return field
-			}
-		}
-	case map[string]any:
-		for _, key := range slices.Sorted(maps.Keys(value)) {
-			list, _ := value[key].([]any)
-			text, _ := value[key].(string)
-			if slices.Contains(addressFields, key) && len(list)+len(text) > 0 {
-				return key
-			}
-			// Allowed address pairs are virtual IPs, which all hosts share.
-			if field := staticAddress(value[key]); field != "" && key != "allowedAddressPairs" {
-				return field
-			}
-		}
-	}
-	return ""
-}
-
-// noSpareHost says why the bare-metal provider would find no host for a providerSpec.
-func (r *run) noSpareHost(ctx context.Context, providerSpec []byte) string {
-	var spec struct{ HostSelector metav1.LabelSelector }
-	var hosts struct {
-		Items []struct {
-			Metadata metav1.ObjectMeta
-			Spec     struct{ ConsumerRef *corev1.ObjectReference }
-			Status   struct {
-				ErrorMessage string
-				Provisioning struct{ State string }
-			}
-		}
-	}
-	if err := errors.Join(json.Unmarshal(providerSpec, &spec), r.cluster.Get(ctx, hostsPath, &hosts)); err != nil {
-		return "it is not known whether a BareMetalHost is available: " + err.Error()
-	}
-	selector := labels.SelectorFromSet(spec.HostSelector.MatchLabels)
-	for _, e := range spec.HostSelector.MatchExpressions {
-		requirement, err := labels.NewRequirement(e.Key, selection.Operator(strings.ToLower(string(e.Operator))), e.Values)
-		if err != nil {
-			return "the hostSelector of the providerSpec is invalid: " + err.Error()
-		}
-		selector = selector.Add(*requirement)
-	}
-	for _, h := range hosts.Items {
-		free := h.Spec.ConsumerRef == nil && h.Metadata.DeletionTimestamp == nil && h.Status.ErrorMessage == ""
-		if state := h.Status.Provisioning.State; free && (state == "available" || state == "ready") &&
-			selector.Matches(labels.Set(h.Metadata.Labels)) {
-			return ""
-		}
-	}
-	return "no BareMetalHost is available for the new Machine; add one (`oc get baremetalhosts -n openshift-machine-api`), " +
-		"or see docs/replace-machine.md#if-the-old-host-is-dead to use the same host again"
 }

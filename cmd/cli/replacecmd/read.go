@@ -3,7 +3,6 @@ package replacecmd
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -13,7 +12,7 @@ import (
 	machinev1 "github.com/openshift/api/machine/v1"
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
@@ -35,95 +34,140 @@ type reading struct {
 	old, original *machinev1beta1.Machine
 	// set: a ControlPlaneMachineSet creates the new Machine.
 	set bool
+	// away says that no operator runs; empty if one does.
+	away string
 }
 
-// read reads the cluster as `explain` does. The first reading also finds out which Machine the argument means.
-func (r *run) read(ctx context.Context, first bool) (*reading, error) {
+// read reads the cluster as `explain` does, and decides the next step.
+func (r *run) read(ctx context.Context) (*reading, error) {
 	gathered, err := r.cluster.GatherFacts(ctx)
 	if err != nil {
 		return nil, err
 	}
 	seen := explain.Inspect(gathered)
 	now := &reading{Gathered: gathered, view: facts.NewView(&seen.Snapshot)}
-	if why := r.operatorIsAway(ctx, &gathered.Objects); why != "" {
-		now.Action, now.Why = replacement.Blocked, why
-		return now, nil
-	}
-	if first {
-		if r.old, now.Why = now.find(r.name); now.Why != "" {
-			now.Action = replacement.Refuse
-			return now, nil
+	r.decide(ctx, now)
+	switch {
+	case slices.ContainsFunc(now.Damage, apierrors.IsForbidden):
+		if now.Action == replacement.Pending {
+			now.Action = replacement.Blocked
 		}
+	case len(now.Damage) > 0 && (now.Action == replacement.Blocked || now.Action == replacement.Refuse):
+		// Requests time out for a while after a host has died, and the obstacle may be no more than that.
+		now.Action = replacement.Pending
 	}
-	in := replacement.Input{Snapshot: seen.Snapshot}
+	return now, nil
+}
+
+func (r *run) decide(ctx context.Context, now *reading) {
+	if now.Why = otherRules(&now.Objects); now.Why != "" {
+		now.Action = replacement.Blocked
+		return
+	}
+	if !r.resolved {
+		if now.Action, now.Why = replacement.Unfit(now.view); now.Why != "" {
+			return
+		}
+		if r.old, r.fresh, now.Why = now.find(r.name); now.Why != "" {
+			now.Action = replacement.Refuse
+			return
+		}
+		r.resolved = true
+	}
+	in := replacement.Input{Snapshot: *now.view.Snapshot, New: r.fresh, Age: now.ages()}
 	if m := named(now.Objects.ControlPlaneMachines(), r.old); m != nil && (!r.deleted || m.DeletionTimestamp != nil) {
 		now.old, now.original = m, named(now.Objects.Machines.Items, r.old)
 		in.Old, r.deleted = facts.MachineName(m.Name), m.DeletionTimestamp != nil
 	}
 	in.SetCreates = now.setCreates()
+	var notes []string
 	if now.set = in.SetCreates.Holds(); now.old != nil {
-		in.NoNewMachine = r.noNewMachine(ctx, now)
+		in.NoNewMachine, notes = r.checkNewMachine(ctx, now)
 	}
 	now.Step = replacement.Next(in)
-	return now, nil
+	r.fresh = cmp.Or(now.New, r.fresh)
+	if now.Action == replacement.Create || now.Action == replacement.Delete && now.New == "" {
+		now.Notes = append(now.Notes, notes...)
+	}
+	// The operator may have died with the host. Its successor finds the copy booted and the dead Machine deleting.
+	now.away = r.operatorIsAway(ctx, now)
+	if now.away != "" && !now.Dead && (now.Action == replacement.Create || now.Action == replacement.Delete) {
+		now.Action, now.Why = replacement.Blocked, now.away
+	}
 }
 
-// operatorIsAway says why nobody would carry out the decisions that the check rests on.
-func (r *run) operatorIsAway(ctx context.Context, o *observe.Objects) string {
+// ages takes the age of a Machine from the Machine API if it can: a twin in Cluster API may have been created much later.
+func (now *reading) ages() map[facts.MachineName]time.Duration {
+	ages := map[facts.MachineName]time.Duration{}
+	for _, m := range slices.Concat(now.Objects.ControlPlaneMachines(), now.Objects.Machines.Items) {
+		ages[facts.MachineName(m.Name)] = now.At.Sub(m.CreationTimestamp.Time)
+	}
+	return ages
+}
+
+// otherRules says why the decisions that the check rests on would not be carried out.
+func otherRules(o *observe.Objects) string {
 	switch {
 	case !o.Etcd.Exists.Holds():
-		return "the etcd resource could not be read; this command needs the cluster-admin role"
+		return "the etcd resource could not be read; if that lasts, check that you have the cluster-admin role"
 	case explain.StockInCharge(o):
 		return "the stock operator runs this cluster, and it has other rules; follow OpenShift's procedure"
 	case explain.Stopped(o.Etcd.Value.Spec.ManagementState):
 		return "the operator is " + string(o.Etcd.Value.Spec.ManagementState) + "; run " +
 			"`oc patch etcd cluster --type merge -p '{\"spec\":{\"managementState\":\"Managed\"}}'`"
 	}
-	away, err := livegather.OperatorAway(ctx, r.cluster.Get, time.Now())
-	if err != nil {
-		return "it is not known whether the operator runs; see `oc get pods -n openshift-etcd-operator`: " + err.Error()
-	}
-	if away != "" {
-		return "the operator does not run, or its new pod is still waiting for the lease, which takes about five minutes " +
-			"after its node is lost; see `oc get pods -n openshift-etcd-operator`"
+	return ""
+}
+
+func (r *run) operatorIsAway(ctx context.Context, now *reading) string {
+	const look = "; see `oc get pods -n openshift-etcd-operator`"
+	switch away, err := livegather.OperatorAway(ctx, r.cluster.Get, time.Now()); {
+	case err != nil:
+		now.Damage = append(now.Damage, err)
+		return "it is not known whether the operator runs" + look
+	case away != "":
+		return "the operator does not run, or its new pod is still waiting for the lease" + look
 	}
 	return ""
 }
 
 // find returns the Machine that a name means, or why there is none. Both are empty if it is gone and has been replaced,
-// or is being replaced.
-func (now *reading) find(name string) (machine, why string) {
-	if _, why := replacement.Unfit(now.view); why != "" {
-		return "", why
-	}
+// or is being replaced; fresh is then its copy, if it has one.
+func (now *reading) find(name string) (old string, fresh facts.MachineName, why string) {
 	var found, nodes []string
-	replaced := false
-	for _, m := range now.Objects.ControlPlaneMachines() {
-		// The new node may have been given the name of the old one.
-		replaces := slices.Contains(strings.Split(m.Annotations[replacesAnnotation], "/"), name)
-		replaced = replaced || replaces
-		if m.Name == name || nodeOf(&m) == name && !replaces {
-			found = append(found, m.Name)
-		}
+	machines, ages := now.Objects.ControlPlaneMachines(), now.ages()
+	for _, m := range machines {
 		nodes = append(nodes, cmp.Or(nodeOf(&m), m.Name))
+		formerMachine, formerNode, _ := strings.Cut(m.Annotations[replacesAnnotation], "/")
+		replaces, machine := name == formerMachine || name == formerNode, facts.MachineName(m.Name)
+		// The new node may have been given the name of the old one. That means the new one once its replacement is over.
+		votes := slices.ContainsFunc(now.view.SortedMembers, func(h *facts.HostedMember) bool {
+			return !h.Learner && h.Machine != nil && h.Machine.Name == machine
+		})
+		underWay := replaces && (named(machines, formerMachine) != nil || !votes && ages[machine] < replacement.SpareAge)
+		if m.Name == name || nodeOf(&m) == name && !underWay {
+			found = append(found, m.Name)
+		} else if replaces {
+			fresh = machine
+		}
 	}
 	node := now.view.Node(facts.NodeName(name))
 	switch {
 	case len(found) == 1:
-		return found[0], ""
+		return found[0], "", ""
 	case len(found) > 1:
-		return "", fmt.Sprintf("%s matches the Machines %s; name one of them", name, strings.Join(found, " and "))
-	case replaced:
-		return "", ""
+		return "", "", fmt.Sprintf("%s matches the Machines %s; name one of them", name, strings.Join(found, " and "))
+	case fresh != "":
+		return "", fresh, ""
 	case slices.ContainsFunc(now.Objects.OtherNodes.Items, func(n corev1.Node) bool { return n.Name == name }):
-		return "", name + " is not a control-plane node; to replace a worker, delete its Machine"
+		return "", "", name + " is not a control-plane node; to replace a worker, delete its Machine"
 	case node != nil && node.Present.Holds():
-		return "", "node " + name + " has no Machine; see docs/replace-machine.md#if-the-old-host-is-dead"
+		return "", "", "node " + name + " has no Machine; see docs/replace-machine.md#if-the-old-host-is-dead"
 	case now.setCreates().Holds() && now.view.Voters < now.view.Desired.Replicas:
 		// The Machine of a dead host goes before the new member joins, and the set's Machine does not name it.
-		return "", ""
+		return "", "", ""
 	}
-	return "", fmt.Sprintf("there is no control-plane node or Machine %s; the nodes are %s", name, strings.Join(nodes, ", "))
+	return "", "", fmt.Sprintf("there is no control-plane node or Machine %s; the nodes are %s", name, strings.Join(nodes, ", "))
 }
 
 func named(machines []machinev1beta1.Machine, name string) *machinev1beta1.Machine {
@@ -154,40 +198,10 @@ func (now *reading) setCreates() facts.Fact {
 	return facts.Known(active && (now.old == nil || now.original != nil && selector.Matches(labels.Set(now.original.Labels))))
 }
 
-// noNewMachine says why a new Machine would not be created, or would get no host.
-func (r *run) noNewMachine(ctx context.Context, now *reading) string {
-	if now.original == nil {
-		return "the Machine exists only in Cluster API; create the new Machine and its infrastructure machine " +
-			"yourself, and start again"
-	}
-	spec := now.original.Spec.ProviderSpec
-	if now.set {
-		set := now.Objects.ControlPlaneMachineSet.Value
-		if c := meta.FindStatusCondition(set.Status.Conditions, "Degraded"); c != nil && c.Status == metav1.ConditionTrue {
-			return "the ControlPlaneMachineSet creates no Machine while it is Degraded; fix this first: " + c.Message
-		}
-		if template := set.Spec.Template.OpenShiftMachineV1Beta1Machine; template != nil {
-			spec = template.Spec.ProviderSpec
-		}
-	}
-	var value map[string]any
-	if spec.Value == nil || json.Unmarshal(spec.Value.Raw, &value) != nil {
-		return "the Machine has no providerSpec to copy; create the new one as in " + replacement.ByHand
-	}
-	if field := staticAddress(value); field != "" && !now.set {
-		return "the providerSpec has a static address (" + field + "), which two hosts cannot share; create the new " +
-			"Machine with another one as in " + replacement.ByHand + ", and start again"
-	}
-	if value["kind"] == "BareMetalMachineProviderSpec" {
-		return r.noSpareHost(ctx, spec.Value.Raw)
-	}
-	return ""
-}
-
 // refusal returns why the command stops, with what the Machines say and what could not be read.
 func (now *reading) refusal() error {
 	causes := []error{errors.New(now.Why)}
-	for _, line := range slices.Concat(now.links(), now.troubles()) {
+	for _, line := range slices.Concat(now.Notes, now.links(), now.troubles()) {
 		causes = append(causes, errors.New(line))
 	}
 	return errors.Join(append(causes, now.Damage...)...)

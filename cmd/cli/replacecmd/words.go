@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
@@ -13,6 +15,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
+
+const howToStop = "Ctrl-C stops this command without harm, and the same command continues."
 
 // writes returns the writes that are still to come.
 func (now *reading) writes() (actions []replacement.Action) {
@@ -34,23 +38,26 @@ func (now *reading) plan(name string) []string {
 		}
 	}
 	if now.old == nil {
-		return []string{"The Machine of " + name + " is gone, so there is nothing to create or delete."}
+		return append([]string{"The Machine of " + name + " is gone, so there is nothing to create or delete."}, now.Notes...)
 	}
 	old, deletes := now.old.Name, slices.Contains(now.writes(), replacement.Delete)
 	add(now.Action == replacement.Create, "Create Machine %s as a copy of %s.", now.New, old)
 	add(deletes && now.New != "" && now.Dead, "Wait until Machine %s has a Ready node.", now.New)
 	add(deletes && now.New != "" && !now.Dead, "Wait until Machine %s has a healthy etcd learner or voter.", now.New)
 	add(deletes, "Delete Machine %s.", old)
-	add(now.set, "The ControlPlaneMachineSet creates a Machine from its template.")
+	add(now.set && now.New == "", "The ControlPlaneMachineSet creates a Machine from its template.")
 	add(now.Dead, "The old node has no healthy voter. The operator removes its member, if it has one, and then adds the new one.")
 	add(!now.Dead, "The operator removes the old member once the new one votes.")
-	add(true, "The Machine API drains the old node and destroys its host.")
+	clusterAPI := now.old.Status.AuthoritativeAPI == machinev1beta1.MachineAuthorityClusterAPI
+	add(!clusterAPI, "The Machine API drains the old node and destroys its host.")
+	add(clusterAPI && !now.Dead, "The operator drains the old node, unless Cluster API does.")
+	add(clusterAPI, "Cluster API destroys the old host.")
 	title := fmt.Sprintf("Plan for %s (%d of %d voters are healthy):", name, now.view.HealthyVoters, now.view.Voters)
 	links := now.links()
 	if len(links) > 0 {
 		links = append(links, "The new member gets its vote only when it reaches all healthy voters that stay.")
 	}
-	return slices.Concat([]string{title}, steps, links)
+	return slices.Concat([]string{title}, steps, now.Notes, links)
 }
 
 func (now *reading) links() (lines []string) {
@@ -62,7 +69,7 @@ func (now *reading) links() (lines []string) {
 
 // progress says how each Machine is, and what is waited for.
 func (now *reading) progress() []string {
-	var lines []string
+	lines := []string{howToStop}
 	for _, m := range now.view.SortedMachines {
 		member := "no member"
 		for _, h := range now.view.SortedMembers {
@@ -72,6 +79,8 @@ func (now *reading) progress() []string {
 				member = "a learner"
 			case h.IsHealthy():
 				member = "a healthy voter"
+			case h.CountsAs() == facts.HealthUnknown:
+				member = "a voter whose health is unknown"
 			default:
 				member = "a voter that is not healthy"
 			}
@@ -80,13 +89,23 @@ func (now *reading) progress() []string {
 			lines = append(lines, fmt.Sprintf("Machine %s is %s and has %s", m.Name, cmp.Or(m.Phase, "new"), member))
 		}
 	}
-	if now.old == nil && now.Action == replacement.Wait {
-		lines = append(lines, fmt.Sprintf("The old Machine is gone; waiting for %d healthy voters", now.view.Desired.Replicas))
-	}
-	if now.Action == replacement.Blocked {
+	if now.Why != "" {
 		lines = append(lines, "Waiting: "+now.Why)
 	}
-	return slices.Concat(lines, now.links(), now.troubles(), now.operatorSays())
+	if now.Action == replacement.Pending {
+		for _, err := range now.Damage {
+			lines = append(lines, "Retrying: "+firstLine(err))
+		}
+	}
+	operator := now.operatorSays()
+	if now.away != "" {
+		// What it has published is out of date.
+		operator = nil
+		if now.away != now.Why {
+			operator = []string{"Note: " + now.away}
+		}
+	}
+	return slices.Concat(lines, now.Notes, now.links(), now.troubles(), operator)
 }
 
 // troubles are the Machines' own words on why they get no host, or are not drained.

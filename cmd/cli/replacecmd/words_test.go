@@ -3,6 +3,7 @@ package replacecmd
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
@@ -49,6 +50,25 @@ func TestThePlanAndTheProgressNameABrokenLink(t *testing.T) {
 	for _, lines := range [][]string{now.plan("node-a"), now.progress()} {
 		if !slices.Contains(lines, "Broken link: etcd cannot connect from node-b to node-c on port 2380: i/o timeout") {
 			t.Errorf("got %q", lines)
+		}
+	}
+}
+
+func TestThePlanSaysWhoDrains(t *testing.T) {
+	for _, test := range []struct {
+		api       machinev1beta1.MachineAuthority
+		dead      bool
+		want, not string
+	}{
+		{machinev1beta1.MachineAuthorityMachineAPI, false, "The Machine API drains", "operator drains"},
+		{machinev1beta1.MachineAuthorityClusterAPI, false, "The operator drains", "Machine API"},
+		{machinev1beta1.MachineAuthorityClusterAPI, true, "Cluster API destroys", "drains"},
+	} {
+		s := world.New()
+		now := reading{view: facts.NewView(&s), old: &machinev1beta1.Machine{}}
+		now.old.Status.AuthoritativeAPI, now.Dead = test.api, test.dead
+		if got := strings.Join(now.plan("node-a"), "\n"); !strings.Contains(got, test.want) || strings.Contains(got, test.not) {
+			t.Errorf("%+v: got %s", test, got)
 		}
 	}
 }

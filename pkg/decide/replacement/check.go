@@ -14,6 +14,11 @@ import (
 // ByHand is where the steps are described that the command does not take.
 const ByHand = "docs/replace-machine.md#by-hand"
 
+const (
+	scale = "docs/replace-machine.md#scale"
+	stuck = "docs/troubleshooting.md#a-machine-is-stuck-in-deleting"
+)
+
 // passing are the Reasons for which the removal of a member waits in any replacement.
 var passing = []reason.Reason{
 	reason.WaitingToConfirmMemberIsDead, reason.WaitingForInstall, reason.WaitingForAPIServer,
@@ -29,13 +34,13 @@ func Unfit(v *facts.View) (Action, string) {
 	case v.Desired.Replicas == 1 || v.Topology == facts.DualReplica:
 		return Refuse, "this command does not replace a host of a control plane with one or two nodes; see " + ByHand
 	case !v.MachineAPI.Holds() || !v.MachineList.Holds() || !v.NodeList.Holds() || v.Contradiction != "":
-		return Blocked, "the Machines, the Nodes or the ClusterVersion could not be read; run `oc etcd explain`"
+		return Pending, "the Machines, the Nodes or the ClusterVersion could not be read; run `oc etcd explain`"
 	case !v.MemberList.Holds():
-		return Blocked, "the etcd member list could not be read; run `oc etcd explain`, and see docs/restore.md if " +
+		return Pending, "the etcd member list could not be read; run `oc etcd explain`, and see docs/restore.md if " +
 			"quorum is lost"
 	case !gate.HasQuorum(v):
 		// One slow or failed call of etcdctl looks the same as a loss of quorum, so this must not advise a restore.
-		return Blocked, fmt.Sprintf("%d of %d voters are known to be healthy, fewer than a quorum; if that lasts, "+
+		return Pending, fmt.Sprintf("%d of %d voters are known to be healthy, fewer than a quorum; if that lasts, "+
 			"run `oc etcd explain`", v.HealthyVoters, v.Voters)
 	case v.VotersAgree.Fails():
 		return Blocked, "the voters do not hold the same data; run `oc etcd explain`"
@@ -45,23 +50,42 @@ func Unfit(v *facts.View) (Action, string) {
 	return "", ""
 }
 
-// objection asks the operator's decisions what would happen if old were deleted now. It is empty if they would protect
-// its member for as long as it is needed, and then remove it.
-func objection(v *facts.View, old *facts.Machine) string {
-	if old.Migrating {
-		return fmt.Sprintf("Machine %s is migrating between the Machine API and Cluster API; wait for that", old.Name)
+// objection says why the old Machine must not be deleted, even if fresh works; the text is empty if it may be.
+func (c *choice) objection(begun bool, fresh *facts.Machine) (Action, string) {
+	// The operator promotes at most one extra member, so the new one would never vote.
+	if c.votersThatStay(nil) > c.Desired.Replicas {
+		return Blocked, fmt.Sprintf("%d voters are desired, and there are %d, so the new member would get no vote; raise the "+
+			"desired number first (%s), or to shrink the cluster run %s", c.Desired.Replicas, c.Voters, scale, deletion(c.old))
 	}
+	action, why := askOperator(c.View, c.old)
+	// A dead member must not wait for its turn: no other replacement can finish before it is removed.
+	if why == "" && !begun && !c.dead {
+		return Blocked, c.outOfTurn(fresh)
+	}
+	return action, why
+}
+
+// askOperator asks the operator's decisions what would happen if old were deleted now. The text is empty if they would
+// protect its member for as long as it is needed, and then remove it.
+func askOperator(v *facts.View, old *facts.Machine) (Action, string) {
 	// A hold on the whole cluster is about what the operator starts, but one on the node says that it is in use.
 	if node := v.Node(old.NodeRef); node != nil && node.Hold.InForce {
-		return fmt.Sprintf("node %s is on hold; if you want to replace it, run `oc etcd resume %[1]s`", node.Name)
+		return Blocked, fmt.Sprintf("node %s is on hold; if you want to replace it, run `oc etcd resume %[1]s`", node.Name)
+	}
+	if old.Migrating {
+		return Pending, sentence(reason.Finding{
+			Reason: reason.WaitingForMigration, Subject: string(old.Name), Other: string(old.Name),
+		})
 	}
 	voter := voterOn(v, old)
 	if voter == nil {
-		if hosting, _ := v.Hosting(old); hosting.Fails() && v.Node(old.NodeRef).Lost() {
-			return ""
+		hosting, learner := v.Hosting(old)
+		idle := hosting.Fails() || hosting.Holds() && !learner.IsHealthy()
+		if idle && (v.Node(old.NodeRef).Lost() || old.Phase == "Failed") {
+			return "", ""
 		}
-		return fmt.Sprintf("no voter is known to run on Machine %s, which may be joining; if its host is lost, try again "+
-			"when `oc get nodes` shows it as NotReady, or else run `oc etcd explain`", old.Name)
+		return Pending, fmt.Sprintf("no voter is known to run on Machine %s, which may be joining; the replacement begins "+
+			"once it votes or its node is NotReady. To remove the Machine without a replacement, run %s", old.Name, deletion(old))
 	}
 	supposed := deleting(v, old)
 	if voter.IsHealthy() {
@@ -74,28 +98,33 @@ func objection(v *facts.View, old *facts.Machine) string {
 	d := decide.About(supposed)
 	if voter.IsHealthy() {
 		if old.Hook != facts.HookPresent {
-			return fmt.Sprintf("Machine %s lacks the operator's deletion hook, so its voter would be drained at once; "+
+			return Blocked, fmt.Sprintf("Machine %s lacks the operator's deletion hook, so its voter would be drained at once; "+
 				"run `oc etcd explain`", old.Name)
 		}
 		for _, warning := range d.Hooks.Warnings {
 			if warning.Machine == old.Name {
-				return sentence(warning.Finding)
+				return Blocked, sentence(warning.Finding)
 			}
 		}
 	}
 	if d.Membership.Action == membership.RemoveMember && d.Membership.Member == voter.ID {
-		return ""
+		return "", ""
 	}
 	for _, r := range d.Membership.Refused {
-		if r.Action != membership.RemoveMember || r.Member != voter.ID {
-			continue
+		switch {
+		case r.Action != membership.RemoveMember || r.Member != voter.ID:
+		case slices.Contains(passing, r.Reason):
+			return "", ""
+		case r.Reason == reason.WaitingForSecondWitness:
+			return Pending, fmt.Sprintf("%s does not answer, but nothing else shows that it is down; the Node of a dead host "+
+				"turns NotReady within a minute. If the host is up, see docs/troubleshooting.md#a-member-is-down", voter.Label())
+		case r.Reason == reason.MemberHealthUnknown:
+			return Pending, sentence(r.Finding)
+		default:
+			return Blocked, sentence(r.Finding)
 		}
-		if slices.Contains(passing, r.Reason) {
-			return ""
-		}
-		return sentence(r.Finding)
 	}
-	return sentence(d.Membership.Finding)
+	return Blocked, sentence(d.Membership.Finding)
 }
 
 // deleting returns the facts as they would be if old were deleted.
@@ -116,19 +145,24 @@ func cutOff(v *facts.View, old *facts.Machine, m *facts.HostedMember) bool {
 func sentence(f reason.Finding) string { return f.Message() + "; " + f.Unblock() }
 
 // outOfTurn objects to taking a healthy voter away while the control plane changes in another way.
-func outOfTurn(v *facts.View, old *facts.Machine, staying int, set bool) string {
-	desired := v.Desired.Replicas
-	for _, m := range v.SortedMachines {
-		if m != old && leaves(v, m) {
+func (c *choice) outOfTurn(fresh *facts.Machine) string {
+	for _, m := range c.SortedMachines {
+		if m != c.old && leaves(c.View, m) {
 			return fmt.Sprintf("Machine %s is being replaced; finish that first with `oc etcd replace %[1]s`", m.Name)
 		}
 	}
+	desired, staying := c.Desired.Replicas, len(c.staying)
+	withHost := facts.Count(c.staying, func(m *facts.Machine) bool { return c.Node(m.NodeRef).IsReady() })
 	switch {
-	case set && staying >= desired:
+	case c.in.SetCreates.Holds() && staying >= desired:
 		return "the ControlPlaneMachineSet is replacing a Machine; wait for it, and follow it with `oc etcd explain -w`"
-	case staying > desired || staying < desired-1 || v.Voters < desired:
-		return fmt.Sprintf("%d voters are desired, and there are %d on %d Machines; see docs/replace-machine.md#scale",
-			desired, v.Voters, len(v.Machines))
+	case withHost > desired || staying < desired-1 || c.Voters < desired:
+		return fmt.Sprintf("%d voters are desired, and there are %d on %d Machines; see %s", desired, c.Voters, len(c.Machines), scale)
+	case fresh == nil && staying >= desired:
+		// An extra Machine takes the one extra vote, so the old member would be removed before a copy can vote.
+		return fmt.Sprintf("%d voters are desired, and there are %d Machines, but none can take the place of %s. First replace "+
+			"the Machine that the extra one was made for, or delete the extra one; to keep it, raise the desired number (%s)",
+			desired, len(c.Machines), c.old.Name, scale)
 	}
 	return ""
 }

@@ -1,12 +1,12 @@
 package replacement
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
@@ -14,10 +14,12 @@ import (
 // Action is what the command does next.
 type Action string
 
-// The actions. Blocked is an obstacle that may pass, Refuse one that only an administrator can remove.
+// The actions. Pending is an obstacle that usually passes within minutes. Blocked is one that may pass, so only a
+// replacement that has begun waits for it. Refuse is one that only an administrator can remove.
 const (
 	Refuse  Action = "Refuse"
 	Blocked Action = "Blocked"
+	Pending Action = "Pending"
 	Create  Action = "Create"
 	Delete  Action = "Delete"
 	Wait    Action = "Wait"
@@ -29,6 +31,10 @@ type Input struct {
 	facts.Snapshot
 	// Old is the Machine to replace; empty if it is gone.
 	Old facts.MachineName
+	// New is the Machine that was chosen while Old existed; empty if that is not known.
+	New facts.MachineName
+	// Age is how long ago each Machine was created.
+	Age map[facts.MachineName]time.Duration
 	// SetCreates says whether a ControlPlaneMachineSet creates the replacement.
 	SetCreates facts.Fact
 	// NoNewMachine says why a new Machine would get no host; empty if nothing is known against it.
@@ -38,8 +44,10 @@ type Input struct {
 // Step is an action and what it is about.
 type Step struct {
 	Action Action
-	// Why has the cause and the remedy, for Refuse and Blocked.
+	// Why has the cause of an obstacle or a wait, and the way out.
 	Why string
+	// Notes are sentences about the choice of the new Machine.
+	Notes []string
 	// New is the Machine that is to be created, or that takes over; empty if there is none, or the set chooses it.
 	New facts.MachineName
 	// Dead says that the old Machine has no healthy voter, so that it need not wait for the new member.
@@ -58,117 +66,120 @@ func (s Step) because(action Action, format string, args ...any) Step {
 	return s
 }
 
-// Next returns the next step. Deleting a Machine cannot be undone, so it comes after the new one has proved to work.
+// Next returns the next step. Creating a Machine harms nothing, so it comes as early as possible. Deleting one cannot be
+// undone, so it comes after the new one has proved to work.
 func Next(in Input) Step {
 	v := facts.NewView(&in.Snapshot)
-	old, desired := machineNamed(v, in.Old), v.Desired.Replicas
+	old := machineNamed(v, in.Old)
 	step := Step{Begun: old == nil || old.Deleting || machineNamed(v, successor(old)) != nil}
 	if action, why := Unfit(v); why != "" {
 		return step.because(action, "%s", why)
 	}
 	if in.SetCreates == facts.Unknown {
-		return step.because(Blocked, "it is not known whether a ControlPlaneMachineSet creates the new Machine; see "+
+		return step.because(Pending, "it is not known whether a ControlPlaneMachineSet creates the new Machine; see "+
 			"`oc get controlplanemachineset cluster -n openshift-machine-api -o yaml`")
 	}
-	staying, joining := others(v, old)
-	for _, m := range joining {
-		if m.Phase == "Failed" && (m.NodeRef == "" || old != nil && m.Name == successor(old)) {
-			return step.because(Refuse, "the new Machine %s has failed; fix the cause, run "+
-				"`oc delete machines.machine.openshift.io %[1]s -n openshift-machine-api`, and start again", m.Name)
-		}
-	}
 	if old == nil {
-		return finish(v, step, in.SetCreates.Holds() || staying >= desired)
+		return finish(v, &in, step)
 	}
-	voter := voterOn(v, old)
-	step.Dead = voter == nil || !voter.IsHealthy()
-	fresh := machineNamed(v, successor(old))
-	switch {
-	case fresh != nil && fresh.Deleting:
-		return step.because(Refuse, "the new Machine %s is being deleted; start again when it is gone", fresh.Name)
+	return newChoice(v, &in, old).next(step)
+}
+
+// next decides while the old Machine exists.
+func (c *choice) next(step Step) Step {
+	old, set := c.old, c.in.SetCreates.Holds()
+	fresh, notes := c.choose()
+	step.Dead, step.Notes = c.dead, notes
+	missing := fresh == nil && !(old.Deleting && c.enough())
+	switch failure := failure(c.View, old); {
 	case fresh != nil:
-		step.New, joining = fresh.Name, []*facts.Machine{fresh}
-	case in.SetCreates.Holds():
-	case staying < desired:
+		step.New = fresh.Name
+	case missing && c.copied != nil && c.copied.Deleting:
+		return step.because(Pending, "the earlier copy %s is being deleted; if that stalls, see %s", c.copied.Name, stuck)
+	case missing && failure != "":
+		return step.because(Refuse, "%s", failure)
+	case missing && !set:
 		step.New = successor(old)
-	case len(joining) > 0:
-		step.New = joining[0].Name
 	}
 	if !old.Deleting {
-		why := objection(v, old)
-		// A dead member must not wait for its turn: no other replacement can finish before it is removed.
-		if !step.Begun && !step.Dead {
-			why = cmp.Or(why, outOfTurn(v, old, staying, in.SetCreates.Holds()))
-		}
-		if why != "" {
-			return step.because(Blocked, "%s", why)
+		action, why := c.objection(step.Begun, fresh)
+		// The Node of a dead host stays Ready for up to a minute, in which the copy can boot.
+		voter := voterOn(c.View, old)
+		early := action == Pending && missing && !set && voter != nil && voter.Health == facts.Unhealthy && !old.Migrating
+		if why != "" && !early {
+			return step.because(action, "%s", why)
 		}
 	}
-	missing := fresh == nil && staying < desired
 	switch {
-	case old.Deleting && (!missing || in.SetCreates.Holds()):
-		return step.do(Wait)
-	case missing && in.NoNewMachine != "":
-		return step.because(Refuse, "%s", in.NoNewMachine)
-	case missing && in.SetCreates.Fails():
+	case old.Deleting && (!missing || set):
+		return step.because(Wait, "Machine %s is being deleted; if that stalls, run `oc etcd explain`, and see %s", old.Name, stuck)
+	case missing && c.in.NoNewMachine != "":
+		return step.because(Refuse, "%s", c.in.NoNewMachine)
+	case missing && !set:
 		return step.do(Create)
-	case !missing && !ready(v, old, joining, step.Dead):
-		return step.do(Wait)
+	case !missing && !c.works(fresh):
+		return step.because(Wait, "Machine %s is not ready to take over. If it does not come up, create another Machine, "+
+			"which this command then uses (%s); or press Ctrl-C and run %s", fresh.Name, ByHand, deletion(fresh))
 	}
 	return step.do(Delete)
 }
 
 // finish decides once the old Machine is gone. The new member may still have to join.
-func finish(v *facts.View, step Step, coming bool) Step {
-	healthy := 0
+func finish(v *facts.View, in *Input, step Step) Step {
+	healthy, desired := 0, v.Desired.Replicas
 	for _, m := range v.SortedMembers {
 		if !m.Learner && m.IsHealthy() && m.Machine != nil {
 			healthy++
 		}
 	}
-	switch {
-	case healthy >= v.Desired.Replicas:
+	// Without the new one there may be enough voters, but not those that the cluster had.
+	fresh := machineNamed(v, in.New)
+	joins := fresh != nil && !fresh.Deleting && voterOn(v, fresh) == nil && v.Node(fresh.NodeRef).IsReady() && v.Voters <= desired
+	// Other hosts may be lost too, and be replaced by other runs.
+	coming := len(slices.DeleteFunc(slices.Clone(v.SortedMachines), func(m *facts.Machine) bool {
+		return leaves(v, m) || hasFailed(v, m) && m.NodeRef == ""
+	})) >= desired
+	switch failure := failure(v, nil); {
+	case healthy >= desired && !joins:
+		for _, m := range v.SortedMachines {
+			if !m.Deleting && voterOn(v, m) == nil {
+				step.Notes = append(step.Notes, unneeded(m))
+			}
+		}
 		return step.do(Done)
-	case coming:
-		return step.do(Wait)
+	case !coming && failure != "":
+		return step.because(Refuse, "%s", failure)
+	case coming || in.SetCreates.Holds():
+		return step.because(Wait, "the old Machine is gone, and etcd needs more healthy voters. If that stalls, run "+
+			"`oc etcd explain`; replace other lost hosts, and delete a new Machine that does not come up")
 	}
 	return step.because(Refuse, "the old Machine is gone and none takes its place; copy another one, as in %s", ByHand)
 }
 
-// others counts the Machines that stay besides old, and returns those of them that have no voter.
-func others(v *facts.View, old *facts.Machine) (staying int, joining []*facts.Machine) {
+func hasFailed(v *facts.View, m *facts.Machine) bool {
+	return m.Phase == "Failed" && voterOn(v, m) == nil
+}
+
+// failure names a new Machine that has failed. One with a node is a lost host, unless it is the copy of old.
+func failure(v *facts.View, old *facts.Machine) string {
 	for _, m := range v.SortedMachines {
-		if m == old || leaves(v, m) {
-			continue
-		}
-		staying++
-		if voterOn(v, m) == nil {
-			joining = append(joining, m)
+		if m != old && !leaves(v, m) && hasFailed(v, m) && (m.NodeRef == "" || old != nil && m.Name == successor(old)) {
+			return fmt.Sprintf("the new Machine %s has failed; fix the cause and run %s, or create another Machine (%s), "+
+				"and start again", m.Name, deletion(m), ByHand)
 		}
 	}
-	return staying, joining
+	return ""
+}
+
+func deletion(m *facts.Machine) string {
+	if m.ClusterAPI {
+		return fmt.Sprintf("`oc delete machines.cluster.x-k8s.io %s -n openshift-cluster-api`", m.Name)
+	}
+	return fmt.Sprintf("`oc delete machines.machine.openshift.io %s -n openshift-machine-api`", m.Name)
 }
 
 func leaves(v *facts.View, m *facts.Machine) bool {
 	return m.Deleting || machineNamed(v, successor(m)) != nil
-}
-
-// ready reports whether the new Machines work, so that etcd has enough healthy members without old. None can join beside
-// a dead voter, so then a Ready Node is all that can be asked.
-func ready(v *facts.View, old *facts.Machine, joining []*facts.Machine, dead bool) bool {
-	if dead {
-		return !slices.ContainsFunc(joining, func(m *facts.Machine) bool {
-			node := v.Node(m.NodeRef)
-			return node == nil || !node.Present.Holds() || !node.Ready.Holds()
-		})
-	}
-	working := 0
-	for _, m := range v.SortedMembers {
-		if m.IsHealthy() && m.Machine != nil && m.Machine != old && !leaves(v, m.Machine) && !cutOff(v, old, m) {
-			working++
-		}
-	}
-	return working >= v.Desired.Replicas
 }
 
 var nameParts = regexp.MustCompile(`(?s)^(.*?)(?:-[0-9a-z]{5})?(-[0-9]{1,3})?$`)

@@ -31,6 +31,19 @@ func created(add func(...ft.Host) ft.Edit, edits ...ft.Edit) ft.Edit {
 	return all(add(ft.F), all(edits...), ft.Machine(ft.F, func(m *facts.Machine) { m.Name = copyOfA }))
 }
 
+// input is about host a. The first three Machines are a month old, and each of the others a minute newer than the last.
+func input(set bool, edits ...ft.Edit) Input {
+	in := Input{Snapshot: ft.New(edits...), Old: ft.A.Machine(), SetCreates: facts.Known(set), Age: map[facts.MachineName]time.Duration{}}
+	for i, m := range in.Machines {
+		if in.Age[m.Name] = time.Duration(len(in.Machines)-i) * time.Minute; i < 3 {
+			in.Age[m.Name] = month
+		}
+	}
+	return in
+}
+
+const month = 30 * 24 * time.Hour
+
 func failed(h ft.Host) ft.Edit { return ft.Machine(h, func(m *facts.Machine) { m.Phase = "Failed" }) }
 func dead(h ft.Host) ft.Edit   { return ft.HostDead(h, time.Second) }
 
@@ -42,6 +55,7 @@ var (
 	corrupt  = ft.Member(ft.A, func(m *facts.Member) { m.Corrupt = facts.True })
 	migrates = ft.Machine(ft.A, func(m *facts.Machine) { m.Migrating = true })
 	held     = ft.Node(ft.A, func(n *facts.Node) { n.Hold = facts.Hold{On: n.Name, InForce: true} })
+	learner  = ft.Member(ft.A, func(m *facts.Member) { m.Learner = true })
 	noList   = ft.Facts(func(s *facts.Snapshot) { s.MemberList, s.Members = facts.Unknown, nil })
 	differ   = ft.Facts(func(s *facts.Snapshot) { s.VotersAgree = facts.False })
 )
@@ -68,7 +82,7 @@ func TestTheNextStep(t *testing.T) {
 		"the copy votes":         {created(ft.Voter), own(Delete)},
 		"the copy has failed":    {created(ft.NewMachine, failed(ft.F)), both(Refuse, "has failed")},
 		"it failed with a node":  {created(ft.NewNode, failed(ft.F)), both(Refuse, "has failed")},
-		"the copy is deleted":    {created(ft.NewMachine, ft.Deleting(ft.F)), both(Refuse, "is being deleted")},
+		"the copy is deleted":    {created(ft.NewMachine, ft.Deleting(ft.F)), both(Pending, "is being deleted")},
 		"a spare joins":          {ft.NewNode(ft.D), [2]want{{Wait, ""}, {Blocked, "is replacing a Machine"}}},
 		"a spare votes":          {ft.Voter(ft.D), [2]want{{Delete, ""}, {Blocked, "is replacing a Machine"}}},
 		"deleted by hand":        {ft.Deleting(ft.A), [2]want{{action: Create}, {action: Wait}}},
@@ -87,9 +101,17 @@ func TestTheNextStep(t *testing.T) {
 		"dead during a replacement":     {all(dead(ft.A), ft.Deleting(ft.B), ft.NewNode(ft.D)), begins},
 		"dead like another one of five": {all(five, dead(ft.A), dead(ft.B)), begins},
 		"alive, its Node deleted":       {ft.NodeGone(ft.A), begins},
-		"only the probe fails":          {ft.Unhealthy(ft.A, time.Hour), both(Blocked, "nothing else shows")},
+		"only the probe fails":          {ft.Unhealthy(ft.A, time.Hour), [2]want{{Create, ""}, {Pending, "nothing else shows"}}},
+		"it fails, the copy has a node": {all(ft.Unhealthy(ft.A, 0), created(ft.NewNode)), both(Pending, "NotReady")},
+		"it fails, on hold":             {all(ft.Unhealthy(ft.A, 0), held), both(Blocked, "on hold")},
+		"its health is unknown":         {ft.Member(ft.A, func(m *facts.Member) { m.Health = facts.HealthUnknown }), both(Pending, "")},
+		"a dead learner":                {all(learner, dead(ft.A)), begins},
+		"a living learner":              {learner, both(Pending, "may be joining")},
+		"a learner without a kubelet":   {all(learner, ft.NodeGone(ft.A)), both(Pending, "may be joining")},
+		"it failed before it joined":    {all(ft.MemberGone(ft.A), failed(ft.A)), begins},
+		"gone, and another has failed":  {all(aIsGone, ft.Voter(ft.D), ft.MemberGone(ft.B), failed(ft.B)), both(Wait, "other lost hosts")},
 		"corrupt":                       {corrupt, both(Blocked, "CORRUPT")},
-		"it is joining itself":          {ft.MemberGone(ft.A), both(Blocked, "may be joining")},
+		"it is joining itself":          {ft.MemberGone(ft.A), both(Pending, "may be joining")},
 
 		"another voter is down":   {dead(ft.B), both(Blocked, "voter node-b is not healthy")},
 		"it went down meanwhile":  {all(created(ft.Learner), dead(ft.B)), both(Blocked, "voter node-b is not healthy")},
@@ -107,13 +129,13 @@ func TestTheNextStep(t *testing.T) {
 		"the copy misses one that stays": {all(created(ft.Learner), ft.CutOneWay(ft.C, ft.F)), own(Wait)},
 		"a bridge without a hook":        {all(ft.Cut(ft.B, ft.C), noHook), both(Blocked, "deletion hook")},
 
-		"no quorum": {all(dead(ft.A), dead(ft.B)), both(Blocked, "fewer than a quorum")},
+		"no quorum": {all(dead(ft.A), dead(ft.B)), both(Pending, "fewer than a quorum")},
 		"no health is known": {func(w *ft.World) {
 			for i := range w.Members {
 				w.Members[i].Health = facts.HealthUnknown
 			}
-		}, both(Blocked, "0 of 3 voters are known to be healthy")},
-		"no member list":       {noList, both(Blocked, "member list")},
+		}, both(Pending, "0 of 3 voters are known to be healthy")},
+		"no member list":       {noList, both(Pending, "member list")},
 		"the data differs":     {differ, both(Blocked, "same data")},
 		"no Machine API":       {ft.NoMachineAPI(), both(Refuse, "without-the-machine-api")},
 		"a single node":        {ft.Desired(1), both(Refuse, "one or two nodes")},
@@ -121,14 +143,14 @@ func TestTheNextStep(t *testing.T) {
 		"still installing":     {ft.Facts(func(s *facts.Snapshot) { s.BootstrapComplete = facts.False }), both(Blocked, "bootstrap")},
 		"no hook":              {noHook, both(Blocked, "deletion hook")},
 		"the hook is skipped":  {excluded, both(Blocked, "exclude-node-draining")},
-		"it migrates":          {migrates, both(Blocked, "migrating")},
+		"it migrates":          {migrates, both(Pending, "has migrated")},
 		"in Cluster API":       {ft.Machine(ft.A, func(m *facts.Machine) { m.ClusterAPI = true }), begins},
 		"a hold on the node":   {held, both(Blocked, "oc etcd resume node-a")},
 		"a hold on everything": {ft.Facts(func(s *facts.Snapshot) { s.Hold.InForce = true }), begins},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for i, want := range test.want {
-				got := Next(Input{Snapshot: ft.New(test.edit), Old: ft.A.Machine(), SetCreates: facts.Known(i == 1)})
+				got := Next(input(i == 1, test.edit))
 				if want.action != "" && (got.Action != want.action || !strings.Contains(got.Why, want.why)) {
 					t.Errorf("with a set: %t: got %+v, want %+v", i == 1, got, want)
 				}
@@ -142,8 +164,9 @@ func TestAnObstacleCountsOnlyWhileAMachineIsMissing(t *testing.T) {
 		edit ft.Edit
 		set  facts.Fact
 		want Action
-	}{{all(), facts.False, Refuse}, {all(), facts.True, Refuse}, {ft.Learner(ft.D), facts.False, Delete}, {all(), facts.Unknown, Blocked}} {
-		in := Input{Snapshot: ft.New(test.edit), Old: ft.A.Machine(), SetCreates: test.set, NoNewMachine: "no host"}
+	}{{all(), facts.False, Refuse}, {all(), facts.True, Refuse}, {ft.Learner(ft.D), facts.False, Delete}, {all(), facts.Unknown, Pending}} {
+		in := input(false, test.edit)
+		in.SetCreates, in.NoNewMachine = test.set, "no host"
 		if got := Next(in); got.Action != test.want {
 			t.Errorf("got %+v, want %s", got, test.want)
 		}
@@ -177,7 +200,8 @@ func TestNoStepHarmsAnySmallCluster(t *testing.T) {
 		{all(), noHook, excluded, corrupt, held, migrates},
 		states(ft.A), states(ft.B), {all(), dead(ft.C)},
 		{all(), created(ft.NewMachine), created(ft.NewNode), created(ft.Learner), created(ft.Voter),
-			created(ft.Learner, dead(ft.F)), created(ft.NewMachine, failed(ft.F)), ft.NewMachine(ft.F), ft.Voter(ft.F)},
+			created(ft.Learner, dead(ft.F)), created(ft.NewMachine, failed(ft.F)), ft.NewMachine(ft.F), ft.Voter(ft.F),
+			all(ft.Voter(ft.F), ft.Arbiter(ft.F))},
 	}
 	seen := map[Action]int{}
 	var try func(edits []ft.Edit, path []int)
@@ -189,7 +213,7 @@ func TestNoStepHarmsAnySmallCluster(t *testing.T) {
 			return
 		}
 		for _, set := range []bool{false, true} {
-			in := Input{Snapshot: ft.New(edits...), Old: ft.A.Machine(), SetCreates: facts.Known(set)}
+			in := input(set, edits...)
 			step := Next(in)
 			seen[step.Action]++
 			if harm := harmOf(in, step); harm != "" {
@@ -206,6 +230,9 @@ func TestNoStepHarmsAnySmallCluster(t *testing.T) {
 
 // harmOf says what is wrong with a step. It changes in.
 func harmOf(in Input, step Step) string {
+	if waits := step.Action != Create && step.Action != Delete; waits && !strings.ContainsAny(step.Why, ";`") {
+		return "it names no way out"
+	}
 	if step.Action != Create && step.Action != Delete {
 		return ""
 	}
@@ -235,7 +262,7 @@ func harmOf(in Input, step Step) string {
 		func(in *Input) { in.NodeList = facts.Unknown }, func(in *Input) { in.SetCreates = facts.Unknown },
 	} {
 		unsure := in
-		if forget(&unsure); Next(unsure).Action != Blocked {
+		if forget(&unsure); Next(unsure).Action != Pending {
 			return "an unknown fact does not block it"
 		}
 	}
@@ -253,6 +280,8 @@ func harmOf(in Input, step Step) string {
 	switch {
 	case old.Deleting || old.Migrating || w.Node(ft.A).Hold.InForce:
 		return "the Machine is deleting, migrating or on hold"
+	case slices.ContainsFunc(w.Machines, func(m facts.Machine) bool { return m.Name == step.New && m.Arbiter }):
+		return "an arbiter takes the place of a master"
 	case !needed:
 		return ""
 	case old.Hook != facts.HookPresent || old.ExcludedFromDrain:

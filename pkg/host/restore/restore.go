@@ -185,7 +185,7 @@ func Run(ctx context.Context, c Config) error {
 	}
 	if len(c.Lost) > 0 {
 		fmt.Fprintf(c.Out, "You can switch %s on again, as long as this host stays on and reachable until the members have rejoined.\n", strings.Join(c.Lost, ", "))
-		fmt.Fprintln(c.Out, "If a host is gone for good, wait until its Node is NotReady, then run `oc etcd replace NODE`.")
+		fmt.Fprintln(c.Out, "If a host is gone for good, run `oc etcd replace NODE`.")
 	}
 	return nil
 }

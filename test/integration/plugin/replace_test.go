@@ -51,6 +51,8 @@ type stage struct {
 	etcdctl atomic.Pointer[map[string]string]
 	// away makes the API server unavailable.
 	away atomic.Bool
+	// failing is a resource whose list fails.
+	failing atomic.Value
 }
 
 func (s *stage) send(verb, uri, contentType, object string) {
@@ -129,7 +131,7 @@ func (s *stage) door(user string) *frontDoor {
 	defer d.mutex.Unlock()
 	d.intercept = func(w http.ResponseWriter, r *http.Request) bool {
 		words := r.URL.Query()["command"]
-		if s.away.Load() {
+		if s.away.Load() || s.failing.Load() == path.Base(r.URL.Path) {
 			w.WriteHeader(http.StatusServiceUnavailable)
 			return true
 		}
@@ -240,7 +242,7 @@ func (s *stage) refusals(admin *frontDoor) {
 	s.members(ft.HostDead(ft.B, 0))
 	admin.expect(s.T, "replace node-a", 1, "voter node-b is not healthy")
 	s.members(ft.HostDead(ft.B, 0), ft.HostDead(ft.C, 0))
-	admin.expect(s.T, "replace node-b", 1, "quorum", "fewer than a quorum")
+	admin.expect(s.T, "replace node-b --dry-run", 1, "quorum", "fewer than a quorum")
 	s.members()
 
 	reader := s.door("reader")
@@ -251,16 +253,22 @@ func (s *stage) refusals(admin *frontDoor) {
 
 	s.patch(old, `{spec: {providerSpec: {value: {network: {devices: [{ipAddrs: [192.0.2.10/24]}]}}}}}`)
 	admin.expect(s.T, "replace node-a", 1, "static address (ipAddrs)")
+	s.patch(old, `{spec: {providerSpec: {value: {network: {devices: [{addressesFromPools: [{group: installer.openshift.io}]}]}}}}}`)
+	admin.expect(s.T, "replace node-a --dry-run", 0, "IPAddressClaim", "you must bind it")
+	s.patch(old, `{spec: {providerSpec: {value: {kind: AzureMachineProviderSpec}}}}`)
+	admin.expect(s.T, "replace node-a", 1, "no internalLoadBalancer")
 	s.patch(old, `{spec: {providerSpec: {value: {network: null, kind: BareMetalMachineProviderSpec,
   hostSelector: {matchExpressions: [{key: rack, operator: in, values: [one]}]}}}}}`)
 	const host = `{apiVersion: metal3.io/v1alpha1, kind: BareMetalHost, metadata: {name: %s, labels: {rack: %s}}, spec: {%s},
   status: {provisioning: {state: %s}}}`
 	s.create(hosts, host, "taken", "one", "consumerRef: {name: m}", "available")
 	s.create(hosts, host, "elsewhere", "two", "", "available")
+	s.create(hosts, host, "external", "one", "externallyProvisioned: true", "available")
 	s.create(hosts, host, "spare", "one", "", "inspecting")
 	admin.expect(s.T, "replace node-a", 1, "no BareMetalHost is available")
 	s.patch(hosts+"/spare", `{status: {provisioning: {state: available}}}`)
-	admin.expect(s.T, "replace node-a --dry-run", 0, "1. Create Machine machine-a-", "3. Delete Machine machine-a.", "nothing was changed")
+	admin.expect(s.T, "replace node-a --dry-run", 0, "1. Create Machine machine-a-", "3. Delete Machine machine-a.",
+		"BareMetalHosts at random: spare.", "nothing was changed")
 	reader.expect(s.T, "replace node-a", 1, `cannot delete resource "machines"`)
 	s.expectMachines(3)
 }
@@ -315,7 +323,7 @@ func TestAMachineIsReplaced(t *testing.T) {
 	const degraded = `{status: {conditions: [{type: Degraded, status: "%s", reason: UnmanagedNodes, message: a node has no Machine,
   lastTransitionTime: "2026-01-01T00:00:00Z"}]}}`
 	s.patch(sets+"/cluster/status", degraded, "True")
-	admin.expect(t, "replace node-b", 1, "Degraded", "a node has no Machine")
+	admin.expect(t, "replace node-b", 1, "Degraded", "a node has no Machine", "oc delete controlplanemachineset")
 	s.patch(sets+"/cluster/status", degraded, "False")
 	for _, strategy := range []string{"OnDelete", "RollingUpdate"} {
 		s.patch(sets+"/cluster", `{spec: {strategy: {type: %s}}}`, strategy)
@@ -346,6 +354,52 @@ func TestAMachineIsReplaced(t *testing.T) {
 			t.Fatalf("replace has read %s", r.URL)
 		}
 	}
+}
+
+// The command starts while the API server is away, no operator runs, and the Node of the dead host is still Ready. The copy
+// never boots, so an administrator creates a Machine in another zone.
+func TestADeadHostIsReplacedAtOnce(t *testing.T) {
+	s := newStage(t)
+	s.patch(etcds+"/cluster/status", `{status: {latestAvailableRevision: 1,
+  conditions: [{type: ExplanationControllerDegraded, status: "False", lastTransitionTime: "2026-01-01T00:00:00Z"}]}}`)
+	const zone = `{metadata: {labels: {machine.openshift.io/zone: %s}}}`
+	for _, h := range []ft.Host{ft.A, ft.B, ft.C} {
+		s.patch(machines+"/"+string(h.Machine()), zone, h)
+		s.readyPod(h)
+	}
+	s.members(ft.HostDead(ft.A, 0))
+	s.away.Store(true)
+	run := s.start(s.door(""), "node-a")
+	run.await("Retrying")
+	s.failing.Store("etcds")
+	s.away.Store(false)
+	run.await("Waiting: the etcd resource could not be read")
+	s.failing.Store("")
+	run.await("the operator does not run")
+	run.await("Created Machine")
+	run.await("Waiting: node-a does not answer")
+	copied := s.expectMachines(4).Name
+	s.patch("/api/v1/nodes/node-a/status", `{status: {conditions: [{type: Ready, status: Unknown}]}}`)
+	run.await("oc delete machines.machine.openshift.io " + copied)
+
+	s.addHost(ft.D)
+	run.await("Machine machine-d takes the place of machine-a")
+	run.await("Requested the deletion of Machine machine-a")
+	s.patch(machines+"/machine-d", zone, ft.B)
+	run.await("from zone a to zone b, which then has 2 of 3 voters")
+	s.expectMachines(5, ft.A)
+	s.members(ft.Voter(ft.D), ft.MemberGone(ft.A))
+	s.destroy(ft.A)
+	run.exits(0, "Done")
+}
+
+func (s *stage) readyPod(h ft.Host) {
+	const pods = "/api/v1/namespaces/openshift-etcd/pods"
+	if h != ft.C {
+		s.create(pods, `{metadata: {name: etcd-%s, labels: {app: etcd}}, spec: {nodeName: %[1]s, containers: [{name: etcd, image: x}]}}`, h.Node())
+	}
+	s.patch(pods+"/etcd-"+string(h.Node())+"/status", `{status: {conditions: [{type: Ready, status: "True"}],
+  containerStatuses: [{name: etcd, ready: true, state: {running: {}}}]}}`)
 }
 
 // inClusterAPI replaces machine-c once it exists only in Cluster API.

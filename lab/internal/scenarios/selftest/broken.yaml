@@ -711,6 +711,11 @@
   about: the hook of a deleting Machine is removed while it hosts a member
   changes: *hosts-nobody
   breaks: a deleting Machine keeps the hook while it hosts a member [I8 R4.4]
+- scenario: replace-like-with-like
+  rule: R6.1
+  about: a dead member waits for its replacement, which cannot join beside it
+  changes: *dead-waits
+  breaks: not hostsMember("master-0")
 - scenario: hold-during-rollout
   rule: R20.2
   about: every install overrides a hold

@@ -89,7 +89,7 @@ steps:
     - -ec
     - |
       oc get machines.machine.openshift.io master-0 -n openshift-machine-api -o json |
-        jq '{apiVersion, kind, metadata: {name: "master-3", namespace: .metadata.namespace, labels: .metadata.labels}, spec: {providerSpec: .spec.providerSpec}}' >new.json
+        jq '{apiVersion, kind, metadata: {name: "master-3", namespace: .metadata.namespace, labels: .metadata.labels}, spec: (.spec | del(.providerID, .lifecycleHooks))}' >new.json
       oc create -f new.json
       oc delete machines.machine.openshift.io master-0 -n openshift-machine-api --wait=false
 - run:
