@@ -53,6 +53,9 @@ func (c *conversion) convertMachine(from *machinev1beta1.Machine) facts.Machine 
 	if from.Status.Phase != nil {
 		m.Phase = *from.Status.Phase
 	}
+	m.Failed = from.Status.ErrorReason != nil || slices.ContainsFunc(from.Status.Conditions, func(k machinev1beta1.Condition) bool {
+		return k.Type == machinev1beta1.InstanceExistsCondition && k.Reason == machinev1beta1.InstanceMissingReason
+	})
 	if from.Status.NodeRef != nil {
 		m.NodeRef = facts.NodeName(from.Status.NodeRef.Name)
 	}

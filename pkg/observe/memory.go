@@ -26,6 +26,8 @@ type Memory struct {
 	before map[observation]time.Time
 	// applied holds, per learner, the highest applied index that it reported.
 	applied map[facts.MemberID]uint64
+	// seenHealthy has the members that some pass found healthy.
+	seenHealthy map[facts.MemberID]bool
 	// sources of the desired size, as they were last readable.
 	sources replicas.Sources
 	// grown is Snapshot.Grown of the pass before.
@@ -51,7 +53,7 @@ type observation struct {
 // NewMemory returns a Memory that reads clock once in each pass. A clock with a monotonic reading (time.Now) keeps a
 // corrected wall clock from counting as time.
 func NewMemory(clock func() time.Time) *Memory {
-	return &Memory{clock: clock, applied: map[facts.MemberID]uint64{}}
+	return &Memory{clock: clock, applied: map[facts.MemberID]uint64{}, seenHealthy: map[facts.MemberID]bool{}}
 }
 
 // ElapsedMemory returns a Memory for a single pass over what was recorded: it has no earlier passes to count, so all that

@@ -70,6 +70,8 @@ type Objects struct {
 
 	// Bootstrap is ConfigMap bootstrap in kube-system, Endpoints etcd-endpoints in openshift-etcd.
 	Bootstrap, Endpoints Object[corev1.ConfigMap]
+	// Members is ConfigMap etcd-members in openshift-etcd. Only the operator reads it.
+	Members Object[corev1.ConfigMap]
 	// OpenCalls is ConfigMap etcd-open-calls in openshift-etcd; nil if the source has no such record.
 	OpenCalls *Object[corev1.ConfigMap]
 	// APIServerConfigs are the ConfigMaps config-<revision> in openshift-kube-apiserver, at least those of revisions that

@@ -36,6 +36,7 @@ func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	c.convertMachines()
 	c.convertMachineAPI()
 	c.convertMembers()
+	c.inheritOutages()
 	c.convertAlarms()
 	c.convertNodes()
 	c.convertMoves()

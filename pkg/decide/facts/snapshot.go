@@ -170,7 +170,7 @@ type Member struct {
 	Learner bool
 
 	Health Health
-	// UnhealthyFor is how long every observation of this operator found the member unhealthy; 0 when it is not.
+	// UnhealthyFor is how long the member has been unhealthy without a break (rule R6.1); 0 when it is not.
 	UnhealthyFor time.Duration
 	// CannotServe is true when the endpoint itself answered the probe, with an error that says it cannot serve.
 	CannotServe Fact
@@ -233,6 +233,8 @@ type Machine struct {
 	UID  string
 	// Phase is status.phase: Provisioning, Provisioned, Running, Deleting, Failed; empty when not yet set.
 	Phase string
+	// Failed: its controller has given up on its host. Unlike the phase, that still shows while it is deleting.
+	Failed bool `json:",omitempty"`
 	// Deleting: metadata.deletionTimestamp is set.
 	Deleting bool
 	// DeletionTimestamp is that timestamp; zero when not deleting.

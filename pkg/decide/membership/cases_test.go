@@ -40,6 +40,40 @@ var scalingCases = []testCase{
 		message: "learner node-d is being promoted, which makes 3 voters",
 	},
 	{
+		name:  "S2 a machine that had failed needs 30 seconds also in phase Deleting",
+		world: edits(world.Deleting(a), world.Machine(a, func(m *facts.Machine) { m.Failed = true }), world.HostDead(a, 30*time.Second)),
+		want:  removes(a, reason.RemovingDeadMember),
+	},
+	{
+		name:  "S2 a minute is enough if a replacement is ready to join",
+		world: edits(world.Deleting(a), world.HostDead(a, time.Minute), world.Waiting(d)),
+		want:  removes(a, reason.RemovingDeadMember),
+	},
+	{
+		name:  "S2 a minute is enough if the replacement is a learner already",
+		world: edits(world.Deleting(a), world.HostDead(a, time.Minute), world.Learner(d)),
+		want:  removes(a, reason.RemovingDeadMember),
+	},
+	{
+		name:    "S2 less than a minute is not enough beside a replacement",
+		world:   edits(world.Deleting(a), world.HostDead(a, 59*time.Second), world.Waiting(d)),
+		want:    waits(a, reason.WaitingToConfirmMemberIsDead),
+		message: "node-a does not answer, and counts as dead once it has been down for 60 seconds",
+	},
+	{
+		name:    "S2 a node that could not join is no replacement",
+		world:   edits(world.Deleting(a), world.HostDead(a, time.Minute), world.Waiting(d), world.Cordoned(d)),
+		want:    waits(a, reason.WaitingToConfirmMemberIsDead),
+		message: "node-a does not answer, and counts as dead once it has been down for 300 seconds",
+	},
+	{
+		name: "S2 a spare arbiter shortens no wait for one of two masters",
+		world: edits(world.Deleting(a), world.HostDead(a, time.Minute), world.Waiting(d),
+			world.Node(c, func(n *facts.Node) { n.Arbiter = true }), world.Node(d, func(n *facts.Node) { n.Arbiter = true })),
+		want:    waits(a, reason.WaitingToConfirmMemberIsDead),
+		message: "node-a does not answer, and counts as dead once it has been down for 300 seconds",
+	},
+	{
 		name:    "S20 a host that somebody cordoned and reboots is not dead after three minutes",
 		world:   edits(world.Deleting(a), world.Cordoned(a), world.HostDead(a, 3*time.Minute)),
 		want:    waits(a, reason.WaitingToConfirmMemberIsDead),

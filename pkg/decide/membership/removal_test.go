@@ -57,7 +57,7 @@ var deadCases = []testCase{
 		name:    "R6.1 a learner is none of the healthy voters that shorten the time",
 		world:   edits(world.Learner(d), world.Deleting(a), world.HostDead(a, 30*time.Second)),
 		want:    waits(a, reason.WaitingToConfirmMemberIsDead),
-		message: "node-a does not answer, and counts as dead once it has been down for 300 seconds",
+		message: "node-a does not answer, and counts as dead once it has been down for 60 seconds",
 	},
 	{
 		name:    "R6.1 just below 10 minutes a voter on a cordoned node stays",

@@ -2,6 +2,7 @@ package membership
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -13,6 +14,7 @@ import (
 // may have had an address of an orphan (rules R6.4, R6.5, R2.3).
 const (
 	deadAtOnce              = 30 * time.Second
+	deadBesideReplacement   = time.Minute
 	deadAfterRestart        = 5 * time.Minute
 	deadAfterReboot         = 10 * time.Minute
 	orphanLearnerAfter      = 2 * time.Minute
@@ -176,16 +178,35 @@ func mustHaveSecondWitness(m *facts.HostedMember) reason.Finding {
 }
 
 // mustBeDeadLongEnough: a restart or an install is not a death, and a cordoned node is probably being rebooted by somebody.
-// Neither matters once the host is gone or nobody misses the vote (rule R6.1).
+// Neither matters once the host is gone or nobody misses the vote, and little once a replacement waits (rule R6.1).
 func (p *draft) mustBeDeadLongEnough(m *facts.HostedMember) reason.Finding {
 	wait := deadAfterRestart
+	masters, need := gate.Masters(p.View, m)
 	switch {
-	case m.NodeGone(), m.Machine.Phase == "Failed", p.HealthyVoters >= p.Desired.Replicas:
+	case m.NodeGone(), m.Machine.Failed, m.Machine.Phase == "Failed", p.HealthyVoters >= p.Desired.Replicas && masters >= need:
 		wait = deadAtOnce
+	case p.replacementWaits(masters >= need):
+		wait = deadBesideReplacement
 	case m.NodePresent() && m.Node.Cordoned:
 		wait = deadAfterReboot
 	}
 	return lasts(m, m.UnhealthyFor, wait, reason.WaitingToConfirmMemberIsDead)
+}
+
+// replacementWaits reports whether only an unhealthy voter keeps a node from joining, or a learner from getting a vote.
+// An arbiter counts only if enough masters remain.
+func (p *draft) replacementWaits(orArbiter bool) bool {
+	for _, node := range p.SortedNodes {
+		if !node.ControlPlane || !node.Present.Holds() || p.addressIsMember(node) || node.Arbiter && !orArbiter {
+			continue
+		}
+		if machine, ambiguous := p.MachineOfNode(node); p.judgeAdd(node, machine, ambiguous).Reason == reason.VoterNotHealthy {
+			return true
+		}
+	}
+	return slices.ContainsFunc(p.SortedMembers, func(m *facts.HostedMember) bool {
+		return m.Learner && m.IsHealthy() && !m.Leaves() && (orArbiter || !gate.IsArbiter(p.View, m))
+	})
 }
 
 func mustBeDeadOrphan(m *facts.HostedMember) reason.Finding {

@@ -23,7 +23,7 @@ var controlPlaneLabels = []string{
 	"cluster.x-k8s.io/control-plane",
 }
 
-// Machine has the fields of a Cluster API Machine that the operator reads. They are the same in v1beta1 and v1beta2.
+// Machine has the fields of a Cluster API Machine that the operator reads. It fits v1beta1 and v1beta2.
 type Machine struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata"`
@@ -36,6 +36,13 @@ type Machine struct {
 		FailureDomain string                  `json:"failureDomain"`
 		NodeRef       *corev1.ObjectReference `json:"nodeRef"`
 		Addresses     []corev1.NodeAddress    `json:"addresses"`
+		// v1beta2 has moved the FailureReason.
+		FailureReason *machinev1beta1.MachineStatusError `json:"failureReason,omitempty"`
+		Deprecated    struct {
+			V1Beta1 struct {
+				FailureReason *machinev1beta1.MachineStatusError `json:"failureReason"`
+			} `json:"v1beta1"`
+		} `json:"deprecated,omitzero"`
 	} `json:"status"`
 }
 
@@ -45,6 +52,7 @@ func (m *Machine) AsMachineAPI() *machinev1beta1.Machine {
 	to := &machinev1beta1.Machine{TypeMeta: m.TypeMeta, ObjectMeta: *m.ObjectMeta.DeepCopy()}
 	to.Status.AuthoritativeAPI = machinev1beta1.MachineAuthorityClusterAPI
 	to.Status.Phase, to.Status.Addresses = &m.Status.Phase, m.Status.Addresses
+	to.Status.ErrorReason = cmp.Or(m.Status.FailureReason, m.Status.Deprecated.V1Beta1.FailureReason)
 	if ref := m.Status.NodeRef; ref != nil && ref.Name != "" {
 		to.Status.NodeRef = ref
 	}

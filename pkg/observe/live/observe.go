@@ -77,6 +77,7 @@ func (l *observation) readCaches() {
 	o.Bootstrap = single(l, l.bootstrap)
 	o.Endpoints = single(l, l.endpoints)
 	o.OpenCalls = new(single(l, l.openCalls))
+	o.Members = single(l, l.members)
 	o.Budget = single(l, l.budget)
 	o.Machines = list(l, l.machines)
 	l.readClusterAPI()

@@ -39,7 +39,7 @@ type caches struct {
 	machines, clusterAPI   *cached[machinev1beta1.Machine]
 	nodes                  []*cached[corev1.Node]
 	bootstrap, endpoints   *cached[corev1.ConfigMap]
-	openCalls              *cached[corev1.ConfigMap]
+	openCalls, members     *cached[corev1.ConfigMap]
 	pods                   *cached[corev1.Pod]
 	budget                 *cached[policyv1.PodDisruptionBudget]
 	etcdBackups            *cached[operatorv1alpha1.EtcdBackup]
@@ -132,6 +132,8 @@ func (o *Observer) newCaches() caches {
 	c.kubeAPIServer.steady, c.controlPlaneMachineSet.steady, c.bootstrap.steady = true, true, true
 	// No decision rests on what follows, so nobody reads it live.
 	c.judged = c.all
+	c.members = newCached(o, &c, "ConfigMap "+observe.MembersConfigMap, corev1.SchemeGroupVersion.WithResource("configmaps"),
+		byName(observe.MembersConfigMap), core.ConfigMaps(etcdNamespace), func(*corev1.ConfigMap) any { return nil })
 	c.etcdBackups = newCached(o, &c, "EtcdBackups", operatorv1alpha1.GroupVersion.WithResource("etcdbackups"), metav1.ListOptions{},
 		o.OpenShiftOperator.OperatorV1alpha1().EtcdBackups(), func(*operatorv1alpha1.EtcdBackup) any { return nil })
 	c.backups = newCached(o, &c, "Backups", configv1alpha1.GroupVersion.WithResource("backups"), metav1.ListOptions{},

@@ -3,6 +3,7 @@ package members
 import (
 	"cmp"
 	"encoding/json"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -30,6 +31,7 @@ type row struct {
 	// Alarms are etcd's words for those that the member has.
 	Alarms []string `json:"alarms,omitempty"`
 	observe.ReportedLinks
+	observe.ReportedOutage
 }
 
 // table returns the data of the ConfigMap: key is the member's id in hexadecimal. A database size stays as it was published
@@ -49,7 +51,10 @@ func table(s *facts.Snapshot, broken []facts.Link, published map[string]string) 
 			r.DatabaseMiB = settle(r.DatabaseMiB, before.DatabaseMiB)
 			r.Version = cmp.Or(r.Version, before.Version)
 		}
-		text, _ := json.Marshal(r) // Strings and numbers always encode.
+		if m.Health == facts.Unhealthy {
+			r.UnhealthySince = cmp.Or(before.UnhealthySince, s.ObservedAt.Add(-m.UnhealthyFor).UTC().Truncate(time.Second))
+		}
+		text, _ := json.Marshal(r) // Strings, numbers and times of this era always encode.
 		data[m.ID.String()] = string(text)
 	}
 	return data

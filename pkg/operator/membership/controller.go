@@ -1,6 +1,7 @@
 package membership
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -57,6 +58,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	r := pass.Result{Unread: isUnread(p.Membership.Reason)}
 	wait := c.carryOut(ctx, p, &r)
 	c.ruleOut(ctx, p, &r)
+	r.Next = cmp.Or(r.Next, deathConfirmedAt(p))
 	r.Findings = findings(p, wait)
 	if !r.Unread {
 		r.Progress = progress(p, wait)
@@ -107,6 +109,16 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 		return postpone(d, err, r)
 	}
 	return c.conclude(ctx, p, c.change(ctx, p, change, &now.Membership), r)
+}
+
+// deathConfirmedAt returns when the wait of rule R6.1 ends for a member; the zero time if none waits.
+func deathConfirmedAt(p *pass.Pass) time.Time {
+	for _, refused := range p.Membership.Refused {
+		if m := facts.NewView(&p.Snapshot).Member(refused.Member); m != nil && refused.Reason == reason.WaitingToConfirmMemberIsDead {
+			return p.Snapshot.ObservedAt.Add(time.Duration(refused.Need)*time.Second - m.UnhealthyFor)
+		}
+	}
+	return time.Time{}
 }
 
 // same reports whether two decisions are to make the same change.

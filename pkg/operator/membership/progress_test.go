@@ -239,7 +239,7 @@ func TestWhatKeepsAReplacementFromVotingIsReportedAndNotThatThereIsNone(t *testi
 			down,
 		},
 		"another voter is not healthy and is being replaced itself, and nobody joins beside it": {
-			[]factstest.Edit{factstest.Deleting(a, b), factstest.Waiting(d), factstest.HostDead(b, time.Minute)},
+			[]factstest.Edit{factstest.Deleting(a, b), factstest.Waiting(d), factstest.HostDead(b, 50*time.Second)},
 			reason.VoterNotHealthy,
 			missing + "node-d cannot join while voter node-b is not healthy (to unblock: check the node and the etcd pod of node-b with `oc get pods -n openshift-etcd -o wide`)",
 		},
