@@ -1,4 +1,4 @@
-# In its own namespace: the lease, events, and finding out which Deployment they are about.
+# In its own namespace: the lease and its holder, events, and its Deployment.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -11,7 +11,7 @@ rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   resourceNames: [openshift-cluster-etcd-operator-lock]
-  verbs: [get, update]
+  verbs: [get, list, update]
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
@@ -24,6 +24,10 @@ rules:
 - apiGroups: [apps]
   resources: [replicasets]
   verbs: [get]
+- apiGroups: [apps]
+  resources: [deployments]
+  resourceNames: [etcd-operator]
+  verbs: [get, update]
 # Copies of what clients of etcd need.
 - apiGroups: [""]
   resources: [secrets]
@@ -71,7 +75,7 @@ metadata:
 rules:
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, watch, create, delete]
+  verbs: [get, list, watch, create, patch, delete]
 # An installer's annotation on this namespace.
 - apiGroups: [""]
   resources: [namespaces]
@@ -80,7 +84,7 @@ rules:
 # Besides those with fixed names there are the copies of each revision.
 - apiGroups: [""]
   resources: [configmaps]
-  verbs: [get, list, watch, create, update, delete]
+  verbs: [get, list, watch, create, update, patch, delete]
 # Signers, and certificates named after nodes. Nobody else may read them.
 - apiGroups: [""]
   resources: [secrets]
@@ -88,7 +92,7 @@ rules:
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   resourceNames: [etcd-guard-pdb]
-  verbs: [get, list, watch, update, delete]
+  verbs: [get, list, watch, update, patch, delete]
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [create]

@@ -9,7 +9,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
-// OpenCallsName is the ConfigMap in openshift-etcd that records calls to etcd before they are sent (rule R10.6).
+// OpenCallsName is the ConfigMap in openshift-etcd that records calls before they are sent (rule R10.6).
 const OpenCallsName = "etcd-open-calls"
 
 // OpenCallEntry returns how that ConfigMap records a call: KIND.MEMBER and the cluster, both IDs in hexadecimal.
@@ -23,7 +23,7 @@ func ReadOpenCall(key, value string) (call facts.OpenCall, ok bool) {
 	member, badMember := strconv.ParseUint(id, 16, 64)
 	cluster, badCluster := strconv.ParseUint(value, 16, 64)
 	call = facts.OpenCall{Kind: facts.CallKind(kind), Member: facts.MemberID(member), ClusterID: cluster}
-	known := slices.Contains([]facts.CallKind{facts.CallRemove, facts.CallPromote, facts.CallDefragment}, call.Kind)
+	known := call.Kind == facts.CallRemove || call.Kind == facts.CallPromote || call.Kind.Stops()
 	return call, known && badMember == nil && badCluster == nil
 }
 

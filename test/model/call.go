@@ -11,8 +11,10 @@ const (
 	openDefragmentation
 	// landedDefragmentation is recorded like an open one, since its effect proves nothing. It cannot land again.
 	landedDefragmentation
+	// openRestart is recorded for a target or an installer pod. The write itself is the state's lateWrite.
+	openRestart
 
-	callBits = 4
+	callBits = 5
 )
 
 // delay is a call that gets no answer: it times out, or the operator crashes after it has recorded the call.
@@ -36,7 +38,12 @@ func (w *world) callMoves(s *state, t *truth, i int, out []step) []step {
 		})
 	}
 	if c.open != 0 && t.seen == t.voterMask {
-		out = w.step(s, out, callsAreRuledOut, i, func(n *state) { n.slots[i].open = 0 })
+		out = w.step(s, out, callsAreRuledOut, i, func(n *state) {
+			n.slots[i].open = 0
+			if c.open&openRestart != 0 && n.late.restarts() && int(n.late.slot) == i {
+				n.late = lateWrite{}
+			}
+		})
 	}
 	return out
 }
@@ -62,8 +69,12 @@ func (sc *scene) drawCalls(w *world, s *state) {
 		add(openRemoval, facts.CallRemove)
 		add(openPromotion, facts.CallPromote)
 		add(openDefragmentation|landedDefragmentation, facts.CallDefragment)
+		add(openRestart, facts.CallRestart)
 	}
 	sc.snap.OpenCalls = sc.calls
+	if s.unclaimed {
+		sc.snap.Unclaimed()
+	}
 }
 
 // keepQuorum reports whether the voters that stay can commit by themselves, whichever open calls land. A learner

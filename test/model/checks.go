@@ -218,7 +218,7 @@ func (e *examiner) checkRemoval(s *state, t *truth, d *decisions, m *step) strin
 		if t.seen&bit(i) != 0 && count(remaining) < e.size(s) {
 			return fmt.Sprintf("I1: a healthy voter is removed, %d healthy ones remain, %d desired", count(remaining), e.size(s))
 		}
-		if e.comesBack(c) && count(remaining) < e.size(s) {
+		if e.comesBack(c) && count(remaining) < e.size(s) && (c.down < fiveMinutes || !e.replacementWaits(s)) {
 			return "I1: a voter is removed that is only restarting or rebooting, and less than desired healthy ones remain"
 		}
 		if what := e.checkAPIServers(s, t, i); what != "" {
@@ -264,6 +264,11 @@ func (e *examiner) checkNextLeader(s *state, t *truth, subject int) string {
 // comesBack: the member is down for a while that has an end, a restart or a reboot that takes no longer than these do.
 func (e *examiner) comesBack(c *slot) bool {
 	return c.cut == notCut && (c.host == rebooting && c.down < tenMinutes || c.etcd == restarting && c.kubeletWorks() && c.down < fiveMinutes)
+}
+
+// replacementWaits: etcd runs on a Machine that stays, and does not vote yet.
+func (e *examiner) replacementWaits(s *state) bool {
+	return slices.ContainsFunc(s.slots[:], func(c slot) bool { return c.machine == live && c.member != voter && c.etcd == running })
 }
 
 // checkAPIServers: an API server on a node that stays has at least one live voter among its endpoints after the removal
@@ -388,7 +393,7 @@ func (e *examiner) isGoal(s *state, t *truth, d *decisions) bool {
 	}
 	return e.restsAtItsSize(s, machines, t.voters, learners) &&
 		t.connected == t.voterMask &&
-		!s.wanted && !s.latestBad && s.blind == seeingAll &&
+		!s.wanted && !s.latestBad && !s.unclaimed && s.blind == seeingAll &&
 		s.endpoints == e.voterAddresses(s) &&
 		d.guard.Budget == guard.KeepBudget && !e.computationLags(s)
 }
@@ -414,7 +419,7 @@ func (e *examiner) checkWords(s *state, t *truth, d *decisions, steps []step) st
 	for i := range steps {
 		acts = acts || steps[i].kind <= opRemove
 	}
-	if acts || d.membership.Action != membership.Wait || !t.listReadable || s.blind != seeingAll || e.topology == facts.DualReplica {
+	if acts || d.membership.Action != membership.Wait || !t.listReadable || s.blind != seeingAll || s.unclaimed || e.topology == facts.DualReplica {
 		return ""
 	}
 	named := func(i int, member bool) bool {

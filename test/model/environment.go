@@ -381,7 +381,7 @@ func (c *slot) longestDown(held bool) duration {
 // the operator has made the guards and the budget as it wants them, and the disruption controller has computed from that.
 func (w *world) reactedTo(s *state, d *decisions, i int) bool {
 	c := &s.slots[i]
-	if c.node && !c.kubeletWorks() && c.ready {
+	if s.unclaimed || c.node && !c.kubeletWorks() && c.ready {
 		return false
 	}
 	if c.guard == guardRunning && c.kubeletWorks() && c.guardReady != c.readyz() {

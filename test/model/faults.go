@@ -35,6 +35,7 @@ const (
 	holding
 	linkCut
 	lateCall
+	takeover
 	newAddress
 	followedAdvice
 	blinding
@@ -76,6 +77,7 @@ var faultNames = [faultKinds]string{
 	resize:             "changes of size",
 	linkCut:            "cut links",
 	lateCall:           "late calls",
+	takeover:           "takeovers",
 	newAddress:         "new addresses",
 	followedAdvice:     "last resorts",
 	blinding:           "unreadable facts",

@@ -18,7 +18,7 @@ import (
 // TestTheWorldsOfFaultsAreSound: what finds a fault must not find one where there is none, so each world in which one is
 // looked for is part of one that TestModel explores with the real cores.
 func TestTheWorldsOfFaultsAreSound(t *testing.T) {
-	for _, fault := range slices.Concat(earlierFaults, faultsBeforeTheGate) {
+	for _, fault := range slices.Concat(earlierFaults, faultsBeforeTheGate, faultsOfTakeovers) {
 		small := fault.world()
 		if !slices.ContainsFunc(defaultWorlds(), func(w *world) bool { return w.contains(small) }) {
 			t.Errorf("no world of TestModel contains the one of %q: %s", fault.name, small.grants())
@@ -42,7 +42,9 @@ func (w *world) contains(smaller *world) bool {
 
 // TestFaultsAreFound puts faults of earlier wordings of the rules back, one at a time, and wants each to be found in a
 // small world. One that is not found means that the model is too weak.
-func TestFaultsAreFound(t *testing.T) { findEach(t, slices.Concat(earlierFaults, faultsBeforeTheGate)) }
+func TestFaultsAreFound(t *testing.T) {
+	findEach(t, slices.Concat(earlierFaults, faultsBeforeTheGate, faultsOfTakeovers))
+}
 
 // TestChecksCanFail breaks the decisions in ways that no wording of the rules ever had, one for each check that no earlier
 // fault makes fail.

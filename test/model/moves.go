@@ -29,6 +29,7 @@ const (
 	opMakeRestarter
 	opStopRestarter
 	opUpdatePeerURL
+	opClaim
 
 	// Moves of the environment that nobody has to be afraid of.
 	machineAppears
@@ -111,6 +112,7 @@ const (
 	faultLateRemoval
 	faultLatePromotion
 	faultLateDefragmentation
+	faultTakeover
 	faultNewAddress
 	faultAdvisedHostLoss
 	faultAdvisedRemoval
@@ -120,6 +122,7 @@ const (
 	chanceRemovalLands
 	chancePromotionLands
 	chanceDefragmentationLands
+	chanceLateWriteLands
 
 	moveKinds
 )
@@ -150,6 +153,7 @@ var moveWords = [moveKinds]string{
 	opMakeRestarter:     "operator: make the pod that restarts % at its new address",
 	opStopRestarter:     "operator: delete the pod that restarts %",
 	opUpdatePeerURL:     "operator: update the peer URL of %",
+	opClaim:             "operator: claim the budget and the guards",
 
 	machineAppears:           "a replacement machine % appears",
 	hostComesUp:              "host % comes up and its node appears",
@@ -230,6 +234,7 @@ var moveWords = [moveKinds]string{
 	faultLateRemoval:         "operator: ask for the removal of %, and get no answer",
 	faultLatePromotion:       "operator: ask for the promotion of %, and get no answer",
 	faultLateDefragmentation: "operator: ask % to defragment, get no answer, and give back the lock",
+	faultTakeover:            "another operator takes the lease while this write is on its way",
 	faultNewAddress:          "node % gets a new address",
 	faultAdvisedHostLoss:     "an administrator deletes the machine or node %, as a last resort says",
 	faultAdvisedRemoval:      "an administrator removes member %, as a last resort says",
@@ -238,6 +243,7 @@ var moveWords = [moveKinds]string{
 	chanceRemovalLands:         "the removal of % lands",
 	chancePromotionLands:       "the promotion of % lands",
 	chanceDefragmentationLands: "the defragmentation of % lands",
+	chanceLateWriteLands:       "the write of the deposed operator lands",
 }
 
 // isFault reports whether a move is a fault or a chance; all others count as progress when the way to the goal is looked for.

@@ -28,7 +28,7 @@ func (w *world) operatorMoves(s *state, t *truth, d *decisions, c *cores, out []
 	}
 	out = w.defragment(s, t, &d.defrag, out)
 	out = w.runRestarters(s, &d.rollout, out)
-	return w.changeRevisions(s, &d.rollout, out)
+	return w.takeoverMoves(s, t, c, w.changeRevisions(s, &d.rollout, out))
 }
 
 func (w *world) changeMembers(s *state, t *truth, d *membership.Decision, movesLeader bool, out []step) []step {

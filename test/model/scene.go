@@ -188,7 +188,7 @@ func machineOf(s *state, i int) facts.Machine {
 		m.Phase = "Deleting"
 		m.DeletionTimestamp = epoch.Add(time.Duration(c.deleted) * time.Minute)
 	}
-	if c.failed {
+	if m.Failed = c.failed; c.failed && !m.Deleting {
 		m.Phase = "Failed"
 	}
 	if c.heldBy {

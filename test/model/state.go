@@ -206,6 +206,9 @@ type shared struct {
 	freshLink uint16
 	// grown: a single node has had three voters.
 	grown bool
+	// late is the write of a deposed operator that may still arrive. unclaimed: its successor has made no claim yet.
+	late      lateWrite
+	unclaimed bool
 }
 
 // faults counts, for each kind of fault, how many may still happen.
@@ -216,7 +219,7 @@ type key [maxSlots + 6]uint64
 
 // stride is how many words a state of so many slots takes.
 func stride(slots int) int {
-	const sharedBits, bitsPerSlot = 38 + int(faultKinds)*bitsPerFault, 10 + callBits
+	const sharedBits, bitsPerSlot = 38 + lateBits + int(faultKinds)*bitsPerFault, 10 + callBits
 	return slots + (sharedBits+slots*(bitsPerSlot+slots)+63)/64
 }
 
@@ -352,6 +355,7 @@ func (s *state) pack(slots int, k *key) []uint64 {
 	p.put(uint64(s.leader), 4)
 	rest.put(p.word, 38)
 	rest.put(uint64(s.freshLink), uint(slots))
+	rest.put(s.packLate(), lateBits)
 	for i := range slots {
 		c := &s.slots[i]
 		k[i], p = c.pack(), packer{}
@@ -379,6 +383,7 @@ func (s *state) unpack(slots int, words []uint64) {
 		wanted: u.flag(), latestBad: u.flag(), grown: u.flag(), blind: blindness(u.get(5)), locked: uint8(u.get(4)), leader: uint8(u.get(4)),
 		freshLink: uint16(rest.get(uint(slots))),
 	}
+	s.unpackLate(rest.get(lateBits))
 	for i := range slots {
 		c := &s.slots[i]
 		*c = unpackSlot(words[i])

@@ -198,6 +198,7 @@ func (w *world) settle(s *state) {
 	if w.hasLinks() {
 		w.settleLinks(s)
 	}
+	s.settleLate()
 	t := w.truth(s)
 	s.grown = w.configured(s) == 1 && (s.grown || t.voters >= 3)
 	for i := range w.slots {

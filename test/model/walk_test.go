@@ -28,6 +28,7 @@ func walkWorlds() []*world {
 		of(5, 5, "five voters, cut off, crashed and silent", 8, faults{deletion: 3, peerCut: 2, operatorCut: 3, kubeletStop: 1, memberCrash: 3, upkeep: 3}),
 		of(3, 3, "three voters, all that the gate is asked about", 6, everyFeature(2), oneWay, oneLossOfData),
 		of(5, 5, "five voters, all that the gate is asked about", 7, everyFeature(2), oneWay),
+		of(3, 3, "three voters, takeovers", 6, faults{takeover: 3, lateCall: 1, deletion: 2, upkeep: 3, revisionWish: 2, guardChange: 1}),
 		of(3, 3, "three voters, up to ten machines", 10, faults{deletion: 6, extraMachine: 4, upkeep: 5, revisionWish: 3, hookStrip: 2, hookTheft: 2, foreignHook: 2, failedProvisioning: 1}),
 		of(3, 3, "three voters, lost hosts", 8, faults{deletion: 3, hostDeath: 2, kubeletStop: 1, lostNode: 1, lostAddresses: 1, reusedAddress: 1, forcedDeletion: 1, upkeep: 3, operatorCrash: 2}, ordered),
 		of(3, 3, "three voters, unreadable facts", 6, faults{deletion: 3, upkeep: 3, revisionWish: 2, blinding: 6}, blindToAny),

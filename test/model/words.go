@@ -27,6 +27,8 @@ func (e *examiner) wordsOf(m *step) string {
 		words += ": " + maskWords(m.to.freshLink)
 	case opMoveLeader, opHandOver, opLeaveCutLink:
 		words += " to " + letter(int(m.to.leader))
+	case faultTakeover:
+		words += ": " + e.wordsOf(&step{move{m.to.late.kind, int8(m.to.late.slot)}, state{shared: shared{minAvailable: m.to.late.value}}})
 	case timePasses:
 		words += fmt.Sprintf(": unhealthy or unclaimed for %s", durations[m.to.slots[m.slot].down])
 	}
@@ -172,6 +174,7 @@ func slotWords(s *state, i int) string {
 		{c.open&openPromotion != 0, "its promotion may land"},
 		{c.open&openDefragmentation != 0, "its defragmentation may land"},
 		{c.open&landedDefragmentation != 0, "its defragmentation is still recorded"},
+		{c.open&openRestart != 0, "its restart is recorded"},
 		{c.moved == servesAtOld, "serves at its old address"},
 		{c.moved == startsAtNew, "starts at its new address"},
 		{c.moved == publishedNew, "has published its new address"},

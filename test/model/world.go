@@ -58,6 +58,9 @@ type cores struct {
 	guardsFirst bool
 	// removesAtOnce: a removal follows the transfer of leadership without a new decision.
 	removesAtOnce bool
+	// claimsNothing: a new operator leaves budget and guards as they are. recordsNoRestart: restarts are no open calls.
+	// createsGuardAtOnce: a new guard has its label from the start.
+	claimsNothing, recordsNoRestart, createsGuardAtOnce bool
 	// sees changes the facts for all cores.
 	sees func(*facts.Snapshot)
 }

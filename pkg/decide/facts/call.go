@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// CallKind is a call to etcd that changes who votes, or stops a voter. The values are stored in a ConfigMap.
+// CallKind is a call that changes who votes, or stops a voter. The values are stored in a ConfigMap.
 type CallKind string
 
 // The values of CallKind.
@@ -13,7 +13,12 @@ const (
 	CallRemove     CallKind = "removal"
 	CallPromote    CallKind = "promotion"
 	CallDefragment CallKind = "defragmentation"
+	// CallRestart is a write to the API that restarts the member: a target revision, or an installer pod.
+	CallRestart CallKind = "restart"
 )
+
+// Stops reports whether the call only takes its member away for a while. Nothing shows later that it has landed.
+func (k CallKind) Stops() bool { return k == CallDefragment || k == CallRestart }
 
 // OpenCall is a call that an operator may have sent, and that got no definite answer (rule R10.6). A member that was
 // paused can carry it out any time later.
@@ -42,4 +47,9 @@ func (v *View) CallsThatMayLand() []OpenCall {
 	}
 	slices.SortFunc(calls, func(a, b OpenCall) int { return cmp.Or(cmp.Compare(a.Member, b.Member), cmp.Compare(a.Kind, b.Kind)) })
 	return calls
+}
+
+// Unclaimed makes unknown what a late write of the previous operator process may still change (rule R10.8).
+func (s *Snapshot) Unclaimed() {
+	s.OpenCallsUnknown, s.Budget, s.GuardList, s.Guards = true, Budget{}, Unknown, nil
 }

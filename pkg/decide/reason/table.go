@@ -1230,7 +1230,7 @@ var Entries = []Entry{
 		Message: "the guard pod on node {subject} is being deleted: the node is cordoned, and etcd can spare its voter, although not each of the others",
 		Unblock: Nothing},
 	{Reason: WaitingForOpenCall, Rule: R10_6, Group: "The gate",
-		Message: "{subject} is waiting because {other} has got no answer, and etcd may still carry it out",
+		Message: "{subject} is waiting because {other} has got no answer, and may still be carried out",
 		Unblock: "wait; the operator repeats the call, or rules it out once all voters have been healthy for 2 minutes", DegradedAfter: 30 * time.Minute},
 	{Reason: OpenCallsUnknown, Rule: R10_6, Group: "The gate",
 		Message: "{subject} is waiting because the etcd-open-calls ConfigMap cannot be read",

@@ -120,7 +120,7 @@ func TestAGuardThatAWebhookChangesIsNamed(t *testing.T) {
 	x.kube.PrependReactor("create", "pods", func(action clienttesting.Action) (bool, runtime.Object, error) {
 		pod := action.(clienttesting.CreateAction).GetObject().(*corev1.Pod).DeepCopy()
 		pod.Spec.Containers[0].ReadinessProbe.TimeoutSeconds = 7
-		return true, pod, nil
+		return true, pod, x.kube.Tracker().Add(pod)
 	})
 	x.pass(0, gone)
 	x.wantNotKept("pod etcd-guard-node-a", "readinessProbe")

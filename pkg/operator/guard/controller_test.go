@@ -12,9 +12,11 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	clienttesting "k8s.io/client-go/testing"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
@@ -426,5 +428,29 @@ func TestAPodOnNoNodeThatCountsAsAGuardIsCountedAndDeleted(t *testing.T) {
 	x.pass(0, keeping(3))
 	if diff := cmp.Diff([]string{"budget 2"}, x.writes()); diff != "" {
 		t.Errorf("unexpected writes (-want +got):\n%s", diff)
+	}
+}
+
+// R10.8
+func TestAGuardCountsOnlyAfterASecondWrite(t *testing.T) {
+	gone := world.GuardGone(a)
+	x := newBench(t, gone)
+	app := func() string {
+		pod, err := x.kube.CoreV1().Pods(namespace).Get(t.Context(), "etcd-guard-node-a", metav1.GetOptions{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return pod.Labels["app"]
+	}
+	crashes := true
+	x.kube.PrependReactor("patch", "pods", func(clienttesting.Action) (bool, runtime.Object, error) {
+		return crashes, nil, errors.New("the operator has crashed")
+	})
+	if x.pass(0, gone); app() == "guard" {
+		t.Error("the budget selects a pod that was only created")
+	}
+	crashes = false
+	if x.pass(0, gone); app() != "guard" {
+		t.Errorf("the pod that was left has the label %q", app())
 	}
 }

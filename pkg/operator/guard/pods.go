@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -17,6 +18,9 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
+
+// appPending is the app label of a guard that has just been created.
+const appPending = "etcd-guard-pending"
 
 // changeGuard makes or deletes the guard of one node, if the second judgement says so as well.
 func (c *controller) changeGuard(ctx context.Context, decided guard.Pod, now *pass.Pass, r *pass.Result) {
@@ -73,7 +77,7 @@ func (c *controller) create(ctx context.Context, verdict guard.Pod, now *pass.Pa
 			wanted.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "Node", Name: node.Name, UID: node.UID}}
 		}
 	}
-	created, err := c.kube.CoreV1().Pods(namespace).Create(ctx, wanted, metav1.CreateOptions{FieldManager: Name})
+	created, err := c.createThenLabel(ctx, wanted)
 	switch {
 	case apierrors.IsAlreadyExists(err):
 		r.Fail(fmt.Errorf("create pod %s: a pod with that name exists, but its app label or its node does not match the guard of node %s; delete it", wanted.Name, verdict.Node))
@@ -85,6 +89,24 @@ func (c *controller) create(ctx context.Context, verdict guard.Pod, now *pass.Pa
 		c.Recorder.Event(eventCreated, fmt.Sprintf("pod %s: %s", wanted.Name, verdict.Message()))
 		r.Again = true
 	}
+}
+
+// createThenLabel creates a guard that the budget does not select, and then gives it its labels. So a creation that lands
+// late, on a node that was drained meanwhile, counts for nothing; and a drain takes the pod that a late label names (rule R10.8).
+func (c *controller) createThenLabel(ctx context.Context, wanted *corev1.Pod) (*corev1.Pod, error) {
+	pods, unselected := c.kube.CoreV1().Pods(namespace), wanted.DeepCopy()
+	unselected.Labels["app"] = appPending
+	pod, err := pods.Create(ctx, unselected, metav1.CreateOptions{FieldManager: Name})
+	if apierrors.IsAlreadyExists(err) {
+		if left, unread := pods.Get(ctx, wanted.Name, metav1.GetOptions{}); unread == nil && left.Labels["app"] == appPending {
+			pod, err = left, nil
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	label := fmt.Appendf(nil, `{"metadata":{"uid":%q,"labels":{"app":%q}}}`, pod.UID, wanted.Labels["app"])
+	return pods.Patch(ctx, pod.Name, types.MergePatchType, label, metav1.PatchOptions{FieldManager: Name})
 }
 
 // delete deletes the pod that was judged, in the version that was judged.

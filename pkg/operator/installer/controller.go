@@ -1,6 +1,7 @@
 package installer
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"reflect"
@@ -16,6 +17,7 @@ import (
 	corelisters "k8s.io/client-go/listers/core/v1"
 	"k8s.io/klog/v2"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -143,6 +145,34 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, wanted *plan) e
 		}
 		klog.FromContext(ctx).Info("installer pod deleted", "pod", name)
 	}
+	var pods []*corev1.Pod
+	var unmade error
+	for _, w := range wanted.Create {
+		if pod, err := c.installer(p, w); err != nil {
+			unmade = cmp.Or(unmade, err)
+		} else {
+			pods = append(pods, pod)
+		}
+	}
+	write := func(ctx context.Context) error { return c.write(ctx, p, wanted, pods) }
+	return cmp.Or(c.Restart(ctx, p, restarted(p, wanted), write), unmade)
+}
+
+// restarted returns the voter that has a target or gets a pod in a plan; 0 for none.
+func restarted(p *pass.Pass, wanted *plan) (voter facts.MemberID) {
+	view := facts.NewView(&p.Snapshot)
+	for _, s := range wanted.Statuses {
+		if _, m := view.VoterOn(facts.NodeName(s.NodeName)); m != nil && s.TargetRevision != 0 {
+			voter = m.ID
+		}
+	}
+	for _, w := range wanted.Create {
+		voter = cmp.Or(w.Permit.Member(), voter)
+	}
+	return voter
+}
+
+func (c *controller) write(ctx context.Context, p *pass.Pass, wanted *plan, pods []*corev1.Pod) error {
 	latest := p.Objects.Etcd.Value.Status.LatestAvailableRevision
 	if err := c.Config.Client.ApplyStaticPodOperatorStatus(ctx, manager, applied(wanted.Statuses, latest)); err != nil {
 		return fmt.Errorf("write revisions of nodes into the status of the etcd resource: %w", err)
@@ -150,15 +180,11 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, wanted *plan) e
 	for _, e := range wanted.Events {
 		c.Recorder.Event(e.Reason, e.Message)
 	}
-	for _, w := range wanted.Create {
-		pod, err := c.installer(p, w)
-		if err != nil {
-			return err
-		}
+	for _, pod := range pods {
 		if _, err := c.Pods.Pods(namespace).Create(ctx, pod, metav1.CreateOptions{FieldManager: Name}); err != nil && !apierrors.IsAlreadyExists(err) {
-			return fmt.Errorf("create pod %s: %w", w.Name, err)
+			return fmt.Errorf("create pod %s: %w", pod.Name, err)
 		}
-		klog.FromContext(ctx).Info("installer pod created", "pod", w.Name, "node", w.Node, "revision", w.Revision)
+		klog.FromContext(ctx).Info("installer pod created", "pod", pod.Name, "node", pod.Spec.NodeName)
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/openshift/library-go/pkg/operator/resource/resourceread"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	corelisters "k8s.io/client-go/listers/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/bindata"
@@ -71,6 +72,10 @@ func (c *controller) installer(p *pass.Pass, w installerPod) (*corev1.Pod, error
 		projected("revision",
 			configMap(podConfigMap+"-"+revision, podConfigMap, podKey),
 			configMap(bundles+"-"+revision, bundles, bundleKeys...)))
+	if c.isProved(p, w) {
+		pod.Spec.InitContainers = nil
+		return pod, nil
+	}
 	runs, trial := rollout.VotersRun(facts.NewView(&p.Snapshot)), &pod.Spec.InitContainers[1]
 	if len(missingLeaves(c.Secrets, w.Node)) == 0 {
 		pod.Spec.Volumes = append(pod.Spec.Volumes, projected("leaves", leafFiles(w.Node)...))
@@ -80,6 +85,19 @@ func (c *controller) installer(p *pass.Pass, w installerPod) (*corev1.Pod, error
 	trial.Command = slices.Insert(trial.Command, len(trial.Command)-1, "--members-run="+runs.Oldest, "--member-behind="+runs.Behind,
 		"--manifest="+hostResources+"/configmaps/"+podConfigMap+"/"+podKey)
 	return pod, c.fillTrial(pod, revision)
+}
+
+// isProved reports whether a smoke test would protect nothing: the node has no etcd yet, and both the revision and this
+// build work on other hosts (rule R13.6).
+func (c *controller) isProved(p *pass.Pass, w installerPod) bool {
+	view, name := facts.NewView(&p.Snapshot), facts.NodeName(w.Node)
+	hosts, _ := view.MemberOn(name)
+	runs := func(n *facts.Node) bool { return n.Etcd.Revision == int(w.Revision) && n.Etcd.Ready.Holds() }
+	if node := view.Node(name); node == nil || !node.Etcd.Present.Fails() || !hosts.Fails() || !slices.ContainsFunc(view.SortedNodes, runs) {
+		return false
+	}
+	pods, _ := c.AllPods.Pods(namespace).List(labels.Everything())
+	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return bringsBinary(pod) && c.isOfThisBuild(pod) && hasSucceeded(pod) })
 }
 
 // tryWithHostCertificates lets the smoke test read the certificates that the host has, instead of those in Secrets.

@@ -17,6 +17,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/install"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -220,6 +221,57 @@ func TestANodeWithoutItsCertificatesIsUnfit(t *testing.T) {
 	for _, n := range s.NodeStatuses {
 		if n.Unfit != (n.Node != "a") {
 			t.Errorf("node %s: unfit %t", n.Node, n.Unfit)
+		}
+	}
+}
+
+// R13.6
+func TestOnlyWhatWorksElsewhereIsNotTriedOnANewNode(t *testing.T) {
+	noPod := factstest.Node("b", func(n *facts.Node) { n.Etcd = facts.EtcdPod{Present: facts.False} })
+	for about, test := range map[string]struct {
+		world    []factstest.Edit
+		revision int32
+		image    string
+		proved   bool
+	}{
+		"a new node":          {[]factstest.Edit{factstest.MemberGone("b"), noPod}, 0, "operator", true},
+		"another revision":    {[]factstest.Edit{factstest.MemberGone("b"), noPod}, 1, "operator", false},
+		"another build":       {[]factstest.Edit{factstest.MemberGone("b"), noPod}, 0, "older", false},
+		"a node with a pod":   {[]factstest.Edit{factstest.MemberGone("b")}, 0, "operator", false},
+		"a node with a voter": {[]factstest.Edit{noPod}, 0, "operator", false},
+	} {
+		pods := cache.NewIndexer(cache.MetaNamespaceKeyFunc, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})
+		if err := pods.Add(&corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "installer", Labels: map[string]string{appLabel: appInstaller}},
+			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Image: test.image}}},
+			Status:     corev1.PodStatus{Phase: corev1.PodSucceeded},
+		}); err != nil {
+			t.Fatal(err)
+		}
+		c, p := cached(t), members()
+		c.AllPods, p.Snapshot = corelisters.NewPodLister(pods), factstest.New(test.world...)
+		if got := c.isProved(p, installerPod{Node: "node-b", Revision: int32(p.Snapshot.LatestRevision) + test.revision}); got != test.proved {
+			t.Errorf("%s: proved: %t", about, got)
+		}
+	}
+}
+
+// R10.6
+func TestAPlanThatCanRestartAVoterNamesIt(t *testing.T) {
+	p := members()
+	view := facts.NewView(&p.Snapshot)
+	_, voter := view.VoterOn("node-b")
+	permit, _ := gate.AskNode(view, gate.NewAddress, "node-b")
+	for about, test := range map[string]struct {
+		plan plan
+		want facts.MemberID
+	}{
+		"no target":              {plan{Statuses: []operatorv1.NodeStatus{{NodeName: "node-b"}}}, 0},
+		"a target":               {plan{Statuses: []operatorv1.NodeStatus{{NodeName: "node-b", TargetRevision: 2}}}, voter.ID},
+		"a pod without a target": {plan{Create: []installerPod{{Permit: permit}}}, voter.ID},
+	} {
+		if got := restarted(p, &test.plan); got != test.want {
+			t.Errorf("%s: got %s, want %s", about, got, test.want)
 		}
 	}
 }

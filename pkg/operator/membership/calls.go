@@ -30,7 +30,7 @@ func (q quietSince) over(p *pass.Pass, record map[string]string) map[string]stri
 		since, known := q[key]
 		call, readable := observe.ReadOpenCall(key, value)
 		quiet := view.MemberList.Holds() && view.HealthyVoters == view.Voters
-		if m := view.Member(call.Member); readable && call.Kind == facts.CallDefragment && m != nil {
+		if m := view.Member(call.Member); readable && call.Kind.Stops() && m != nil {
 			// No other member ever had that call.
 			quiet = m.IsHealthy()
 		}

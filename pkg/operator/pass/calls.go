@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net/http"
 	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -68,6 +70,23 @@ func (c Calls) Defragment(ctx context.Context, p *Pass, change etcdclient.Change
 	})
 }
 
+// Restart makes writes to the API that restart a voter, as an open call: no precondition can make a late one fail. For
+// voter 0 it only writes. The operator's clients check the lease before each write.
+func (o *Operator) Restart(ctx context.Context, p *Pass, voter facts.MemberID, write func(context.Context) error) error {
+	if voter == 0 {
+		return write(ctx)
+	}
+	c := Calls{Operator: o, Lease: func(context.Context) error { return nil }}
+	return c.recorded(ctx, p, facts.CallRestart, voter, func(ctx context.Context) error {
+		err := write(ctx)
+		var answer apierrors.APIStatus
+		if refused := errors.As(err, &answer) && answer.Status().Code < http.StatusInternalServerError; err != nil && !refused {
+			return fmt.Errorf("%w: %w", etcdclient.ErrOutcomeUnknown, err)
+		}
+		return err
+	})
+}
+
 // Permits returns an error unless the gate has granted a Permit for one of some purposes.
 func Permits(permit gate.Permit, purposes ...gate.Purpose) error {
 	if !slices.Contains(purposes, permit.Purpose()) {
@@ -92,7 +111,7 @@ func (c Calls) recorded(ctx context.Context, p *Pass, kind facts.CallKind, m fac
 		err = c.Send(ctx, send)
 	}
 	// A removal or promotion that was made shows in the member list. No answer says anything about an earlier attempt.
-	if wasOpen || errors.Is(err, etcdclient.ErrOutcomeUnknown) || err == nil && kind != facts.CallDefragment {
+	if wasOpen || errors.Is(err, etcdclient.ErrOutcomeUnknown) || err == nil && !kind.Stops() {
 		return err
 	}
 	if left := c.edit(ctx, func(data map[string]string) { delete(data, key) }); left != nil {

@@ -1,0 +1,50 @@
+package pass_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	operatorv1 "github.com/openshift/api/operator/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/kubernetes/fake"
+	"k8s.io/utils/clock"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass/passtest"
+)
+
+// R10.6
+func TestARestartIsRecordedUntilItHasADefiniteAnswer(t *testing.T) {
+	for about, test := range map[string]struct {
+		answer error
+		open   bool
+	}{
+		"made":             {nil, false},
+		"refused":          {fmt.Errorf("create pod: %w", apierrors.NewForbidden(corev1.Resource("pods"), "a", errors.New("quota"))), false},
+		"no answer":        {context.DeadlineExceeded, true},
+		"a server timeout": {apierrors.NewTimeoutError("etcd", 1), true},
+	} {
+		configMaps := fake.NewClientset().CoreV1().ConfigMaps("etcd")
+		recorded := func() bool {
+			record, err := configMaps.Get(t.Context(), observe.OpenCallsName, metav1.GetOptions{})
+			return err == nil && record.Data["restart.a1"] == "c1"
+		}
+		o := &pass.Operator{Client: passtest.NewEtcdResource(operatorv1.Managed), CallRecord: configMaps, Clock: clock.RealClock{}}
+		var p pass.Pass
+		p.Snapshot.ObservedAt, p.Snapshot.ClusterID = time.Now(), 0xc1
+		before := false
+		err := o.Restart(t.Context(), &p, 0xa1, func(context.Context) error {
+			before = recorded()
+			return test.answer
+		})
+		if !errors.Is(err, test.answer) || !before || recorded() != test.open {
+			t.Errorf("%s: %v; recorded before: %t, afterwards: %t", about, err, before, recorded())
+		}
+	}
+}
