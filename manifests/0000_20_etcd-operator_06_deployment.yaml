@@ -10,9 +10,10 @@ metadata:
     app: etcd-operator
 spec:
   replicas: 1
-  # The lease is released at a regular end; two at once would only wait for it.
+  # The old pod is deleted first, and not waited for: its host may be dead.
   strategy:
-    type: Recreate
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 0, maxUnavailable: 1}
   selector:
     matchLabels:
       app: etcd-operator
@@ -36,11 +37,11 @@ spec:
       - key: node.kubernetes.io/unreachable
         operator: Exists
         effect: NoExecute
-        tolerationSeconds: 120
+        tolerationSeconds: 10
       - key: node.kubernetes.io/not-ready
         operator: Exists
         effect: NoExecute
-        tolerationSeconds: 120
+        tolerationSeconds: 10
       # Longer than the controllers get to end.
       terminationGracePeriodSeconds: 35
       hostUsers: false

@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"context"
 	"errors"
 	"fmt"
 
@@ -12,8 +13,10 @@ import (
 	"github.com/openshift/library-go/pkg/controller/controllercmd"
 	"github.com/openshift/library-go/pkg/operator/genericoperatorclient"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/dynamic/dynamicinformer"
 	"k8s.io/client-go/kubernetes"
@@ -65,6 +68,12 @@ func newClients(cc *controllercmd.ControllerContext) (clients, error) {
 		return clients{}, fmt.Errorf("make clients: %w", err)
 	}
 	return c, nil
+}
+
+// patchStatus sends a JSON merge patch to the status of the etcd resource.
+func (c clients) patchStatus(ctx context.Context, patch []byte) error {
+	_, err := c.operator.OperatorV1().Etcds().Patch(ctx, "cluster", types.MergePatchType, patch, metav1.PatchOptions{FieldManager: name}, "status")
+	return err
 }
 
 // ownedSpec returns the part of the spec that a field manager owns.

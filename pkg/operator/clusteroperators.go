@@ -48,8 +48,8 @@ func gist(client v1helpers.OperatorClient, versions status.VersionGetter) string
 	}
 	seen := map[string]bool{}
 	for _, c := range present.Conditions {
-		if c.Type == members.LinksDegraded && c.Status == operatorv1.ConditionTrue {
-			// A broken link is shown at once, also beside another Degraded condition (rule R21.4).
+		if (c.Type == members.LinksDegraded || c.Type == "EtcdMembersDegraded") && c.Status == operatorv1.ConditionTrue {
+			// A broken link or an unhealthy member is shown at once, also beside another Degraded condition (rule R21.4).
 			seen[c.Type] = true
 		}
 		for _, kind := range []string{

@@ -123,7 +123,9 @@ func TestTheClusterOperatorFollowsAStatusSoonerThanAMessage(t *testing.T) {
 		t.Error("the beginning and the end of a Degraded condition wait like a message")
 	}
 	other := condition("ADegraded", "True", "a")
-	if gist(showing(other), versions) == gist(showing(other, condition("EtcdPeerLinksDegraded", "True", "b")), versions) {
-		t.Error("a broken link waits like a message")
+	for _, urgent := range []string{"EtcdPeerLinksDegraded", "EtcdMembersDegraded"} {
+		if gist(showing(other), versions) == gist(showing(other, condition(urgent, "True", "b")), versions) {
+			t.Errorf("%s waits like a message", urgent)
+		}
 	}
 }

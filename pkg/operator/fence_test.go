@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -16,11 +17,14 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/lease"
 )
 
 // restorableAPI answers lists with a revision, and counts writes. Its watch cache stays at the first revision.
 type restorableAPI struct {
 	revision, writes atomic.Int64
+	holder           atomic.Pointer[string]
 	clients          clients
 	// running is cancelled when the operator has to exit.
 	running context.Context
@@ -31,6 +35,7 @@ const firstRevision = 5000
 func newRestorableAPI(t *testing.T) *restorableAPI {
 	a := &restorableAPI{}
 	a.revision.Store(firstRevision)
+	a.holder.Store(new("me"))
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		revision := a.revision.Load()
@@ -43,6 +48,12 @@ func newRestorableAPI(t *testing.T) *restorableAPI {
 			w.WriteHeader(http.StatusConflict)
 		case revision == 0:
 			w.WriteHeader(http.StatusInternalServerError)
+		case strings.HasSuffix(r.URL.Path, "/leases"):
+			items := ""
+			if holder := a.holder.Load(); holder != nil {
+				items = fmt.Sprintf(`{"spec":{"holderIdentity":%q}}`, *holder)
+			}
+			fmt.Fprintf(w, `{"apiVersion":"coordination.k8s.io/v1","kind":"LeaseList","metadata":{"resourceVersion":"%d"},"items":[%s]}`, revision, items)
 		default:
 			fmt.Fprintf(w, `{"apiVersion":"v1","kind":"ConfigMapList","metadata":{"resourceVersion":"%d"}}`, revision)
 		}
@@ -52,7 +63,7 @@ func newRestorableAPI(t *testing.T) *restorableAPI {
 	t.Cleanup(func() { stop(nil) })
 	config := &rest.Config{Host: server.URL}
 	cc := &controllercmd.ControllerContext{KubeConfig: config, ProtoKubeConfig: config, Clock: clock.RealClock{}}
-	cc, err := fenced(running, cc, stop)
+	cc, err := fenced(running, cc, Settings{Identity: "me", LeaseName: "lock", LeaseNamespace: "operator"}, stop)
 	if err == nil {
 		a.clients, err = newClients(cc)
 	}
@@ -113,5 +124,18 @@ func TestInformersDoNotFillFromAStaleWatchCache(t *testing.T) {
 	list, err := a.clients.kube.CoreV1().ConfigMaps(operandNamespace).List(t.Context(), metav1.ListOptions{ResourceVersion: "0"})
 	if err != nil || list.ResourceVersion != "7000" {
 		t.Errorf("got %v, %v", list, err)
+	}
+}
+
+// R10.8
+func TestADeposedOperatorWritesNothing(t *testing.T) {
+	for name, holder := range map[string]*string{"another holder": new("other"), "a released lease": new(""), "a deleted Lease": nil} {
+		t.Run(name, func(t *testing.T) {
+			a := newRestorableAPI(t)
+			a.holder.Store(holder)
+			if writes, cause := a.write(t.Context()), context.Cause(a.running); writes != 0 || !errors.Is(cause, lease.ErrDeposed) {
+				t.Errorf("%d writes, and the process ends for %v", writes, cause)
+			}
+		})
 	}
 }

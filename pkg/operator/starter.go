@@ -30,6 +30,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/client-go/informers"
+	coordinationv1 "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	"k8s.io/component-base/metrics/legacyregistry"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -91,7 +92,7 @@ var related = []configv1.ObjectReference{
 }
 
 // Run runs the operator until ctx ends, and returns when all of its parts have ended. The caller holds the lease. Errors:
-// ErrRestored, or what cannot be started, such as a missing setting.
+// ErrRestored, lease.ErrDeposed, or what cannot be started, such as a missing setting.
 func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Settings) error {
 	if err := settings.check(); err != nil {
 		return err
@@ -101,7 +102,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	hedging := new(hedge)
-	cc, err := fenced(ctx, hedging.wrap(cc), stop)
+	cc, err := fenced(ctx, hedging.wrap(cc), settings, stop)
 	if ctx.Err() != nil {
 		return nil
 	}
@@ -132,8 +133,15 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	})
 	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
 	comparisons := compare.NewMemory(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))
+	shared := &pass.Operator{
+		Etcd: etcd, Recorder: cc.EventRecorder, Clock: cc.Clock,
+		Cached:        operand.ConfigMapLister().ConfigMaps(operandNamespace),
+		CallRecord:    c.kube.CoreV1().ConfigMaps(operandNamespace),
+		MachineEvents: pass.NewMachineEvents(context.WithoutCancel(ctx), c.kube.CoreV1(), cc.EventRecorder.ComponentName()),
+	}
+	claimed := &claim{Observer: observer, kube: c.kube, identity: settings.Identity, mayWrite: shared.MayWrite}
 	loop := pass.NewLoop(pass.LoopConfig{
-		Observer: restored.Observer(observer, etcd, c.kube.CoreV1()), Clock: cc.Clock, Record: record,
+		Observer: restored.Observer(claimed, etcd, c.kube.CoreV1()), Clock: cc.Clock, Record: record,
 		AddFacts: []func(*facts.Snapshot){
 			strips.AddFacts, func(s *facts.Snapshot) { installer.AddFacts(s, operand.SecretLister()) }, defragmentations.AddFacts, comparisons.AddFacts,
 			new(installer.MissingPods).AddFacts, hedging.see,
@@ -141,18 +149,14 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 			func(s *facts.Snapshot) { leader.AddFacts(s, operand.ConfigMapLister().ConfigMaps(operandNamespace)) },
 		},
 	})
-	shared := &pass.Operator{
-		Source: loop, Client: c.etcd, Etcd: etcd, Recorder: cc.EventRecorder, Clock: cc.Clock,
-		Cached:        operand.ConfigMapLister().ConfigMaps(operandNamespace),
-		CallRecord:    c.kube.CoreV1().ConfigMaps(operandNamespace),
-		MachineEvents: pass.NewMachineEvents(context.WithoutCancel(ctx), c.kube.CoreV1(), cc.EventRecorder.ComponentName()),
-	}
+	conditions := pass.NewStatus(c.etcd, loop, c.patchStatus)
+	shared.Source, shared.Client = loop, conditions
 	openShift := informersOf(c, "cluster")
 	versions := status.NewVersionGetter()
 	versions.SetVersion("raw-internal", settings.OperatorVersion)
 	controllers := append(operandControllers(ctx, shared, c, etcd, settings, operand, openShift, versions),
 		libraryControllers(ctx, cc, c, loop, openShift, versions)...)
-	fresh := leaseReader(cc, c, settings).Fresh
+	fresh := leaseReader(cc, c.kube.CoordinationV1(), settings).Fresh
 	for _, controller := range []pass.Controller{
 		hook.NewWithClusterAPI(shared, c.machine.MachineV1beta1(), c.dynamic, strips),
 		guard.New(shared, c.kube, guards),
@@ -164,6 +168,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		stockConditions(),
 		delayedBootstrap(shared, c.kube.CoreV1()),
 		members.New(shared, c.kube.CoreV1()),
+		ownDeployment(shared, c.kube.AppsV1().Deployments(cc.OperatorNamespace), settings.OperatorImage),
 		size.New(),
 		holds.New(),
 		restored.New(shared, c.kube.CoreV1()),
@@ -181,9 +186,10 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	openShift.Start(ctx.Done())
 	observer.Start(ctx)
 	settings.Health.Watch(loop)
+	go conditions.Run(ctx)
 	runAll(ctx, observer, loop, controllers)
-	if errors.Is(context.Cause(ctx), ErrRestored) {
-		return ErrRestored
+	if cause := context.Cause(ctx); errors.Is(cause, ErrRestored) || errors.Is(cause, lease.ErrDeposed) {
+		return cause
 	}
 	return nil
 }
@@ -364,9 +370,9 @@ func relatedMachines(p *pass.Pass) (known bool, references []configv1.ObjectRefe
 	return true, references
 }
 
-func leaseReader(cc *controllercmd.ControllerContext, c clients, settings Settings) lease.Reader {
+func leaseReader(cc *controllercmd.ControllerContext, leases coordinationv1.LeasesGetter, settings Settings) lease.Reader {
 	namespace := cmp.Or(settings.LeaseNamespace, cc.OperatorNamespace)
 	return lease.Reader{
-		Client: c.kube.CoordinationV1().Leases(namespace), Name: settings.LeaseName, Identity: settings.Identity, Clock: cc.Clock,
+		Client: leases.Leases(namespace), Name: settings.LeaseName, Identity: settings.Identity, Clock: cc.Clock,
 	}
 }

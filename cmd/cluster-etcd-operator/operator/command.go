@@ -49,8 +49,7 @@ Serves /healthz and /metrics with and without the lease.`
 	return c
 }
 
-// run is library-go's StartController, with the lease's times taken from the configuration file and an identity that
-// the membership controller can compare the lease with.
+// run is library-go's StartController, with an election of its own.
 func run(c *cobra.Command, base *controllercmd.ControllerCommandConfig, record string) error {
 	logs.InitLogs()
 	defer logs.FlushLogs()
@@ -78,6 +77,9 @@ func run(c *cobra.Command, base *controllercmd.ControllerCommandConfig, record s
 	if err != nil {
 		return err
 	}
+	if pod := os.Getenv("POD_NAME"); pod != "" && text("kubeconfig") == "" {
+		identity = lease.PodIdentity(pod)
+	}
 	namespace := text("namespace")
 	stuck := health.New(health.Config{Clock: clock.RealClock{}})
 	settings := operator.Settings{
@@ -88,20 +90,12 @@ func run(c *cobra.Command, base *controllercmd.ControllerCommandConfig, record s
 	changed := make(chan struct{})
 	ctx, cancel := stopContext(changed)
 	defer cancel()
+	waitForAPI(ctx, text("kubeconfig"))
 	builder := controllercmd.NewController(component, func(ctx context.Context, cc *controllercmd.ControllerContext) error {
-		err := operator.Run(ctx, cc, settings)
-		if errors.Is(err, operator.ErrRestored) {
-			// A graceful exit releases the lease, so that the next process does not wait for it to expire.
-			klog.InfoS("Exiting to start with empty caches", "cause", err)
-			cancel()
-			return nil
-		}
-		return err
+		return lead(ctx, cc, config.LeaderElection, settings)
 	}, clock.RealClock{}).
 		WithKubeConfigFile(text("kubeconfig"), nil).
 		WithComponentNamespace(namespace).
-		WithLeaderElection(config.LeaderElection, namespace, lease.DefaultName).
-		WithInstanceIdentity(identity).
 		WithVersion(version.Info{GitVersion: buildversion.Get()}).
 		WithHealthChecks(stuck).
 		WithEventRecorderOptions(events.RecommendedClusterSingletonCorrelatorOptions()).

@@ -16,8 +16,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// statusTimeout bounds a write of conditions, during which the controller cannot act (rule R9.2). A busy API server has
-// taken half a minute when all controllers wrote to the etcd resource at once.
+// statusTimeout bounds a write of conditions (rule R9.2).
 const statusTimeout = 10 * time.Second
 
 // Controller is one function of a pass. New does the rest, which is the same for all controllers.

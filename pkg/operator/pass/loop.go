@@ -21,7 +21,7 @@ const (
 	// Idle is the pace while nothing is.
 	Idle = time.Minute
 	// Rest is the least time between the end of a pass and the beginning of the next, however much changes meanwhile.
-	Rest = time.Second
+	Rest = 250 * time.Millisecond
 	// Limit bounds one observation. All reads have shorter deadlines of their own; together they stay below it.
 	Limit = time.Minute
 )

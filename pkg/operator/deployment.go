@@ -1,0 +1,75 @@
+package operator
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	appsv1client "k8s.io/client-go/kubernetes/typed/apps/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
+)
+
+// tolerationSeconds is how long the operator's pod stays on a Node that is not Ready, as in its manifest.
+const tolerationSeconds = 10
+
+// ownDeployment returns the controller that gives the operator's Deployment the strategy and tolerations of the manifest
+// (rule R10.9). After a take-over it has those of the stock operator.
+func ownDeployment(o *pass.Operator, deployments appsv1client.DeploymentInterface, image string) pass.Controller {
+	const name = "OperatorDeploymentController"
+	var checked time.Time
+	check := func(ctx context.Context) error {
+		ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+		defer cancel()
+		d, err := deployments.Get(ctx, "etcd-operator", metav1.GetOptions{})
+		if err != nil || !adapt(d, image) {
+			return err
+		}
+		if err := o.MayWrite(ctx); err != nil {
+			return err
+		}
+		_, err = deployments.Update(ctx, d, metav1.UpdateOptions{FieldManager: name})
+		return err
+	}
+	act := func(ctx context.Context, _ *pass.Pass) (r pass.Result) {
+		if o.Clock.Since(checked) < pass.Busy {
+			return r
+		}
+		if err := check(ctx); err == nil || apierrors.IsNotFound(err) {
+			checked = o.Clock.Now()
+		} else if !apierrors.IsConflict(err) {
+			r.Fail(fmt.Errorf("let the operator's Deployment replace a pod on a dead host: %w", err))
+		}
+		return r
+	}
+	return pass.Controller{Name: name, Act: act, Conditions: pass.OnlyDegraded(name)}
+}
+
+// adapt reports whether it has changed a Deployment. It leaves one alone that has moved on to another build, as in a rollback.
+func adapt(d *appsv1.Deployment, image string) (changed bool) {
+	pod := &d.Spec.Template.Spec
+	if !slices.ContainsFunc(pod.Containers, func(c corev1.Container) bool {
+		return c.Image == image && slices.Contains(c.Env, corev1.EnvVar{Name: "OPERATOR_IMAGE", Value: image})
+	}) {
+		return false
+	}
+	if d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType {
+		changed, d.Spec.Strategy = true, appsv1.DeploymentStrategy{
+			Type:          appsv1.RollingUpdateDeploymentStrategyType,
+			RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(0)), MaxUnavailable: new(intstr.FromInt32(1))},
+		}
+	}
+	for i, t := range pod.Tolerations {
+		lost := t.Key == corev1.TaintNodeUnreachable || t.Key == corev1.TaintNodeNotReady
+		if lost && t.TolerationSeconds != nil && *t.TolerationSeconds > tolerationSeconds {
+			changed, pod.Tolerations[i].TolerationSeconds = true, new(int64(tolerationSeconds))
+		}
+	}
+	return changed
+}

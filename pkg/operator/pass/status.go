@@ -1,0 +1,119 @@
+package pass
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	operatorv1 "github.com/openshift/api/operator/v1"
+	applyoperatorv1 "github.com/openshift/client-go/operator/applyconfigurations/operator/v1"
+	"github.com/openshift/library-go/pkg/operator/v1helpers"
+	"k8s.io/klog/v2"
+)
+
+// gather is how long Status waits for the other controllers once one has reported.
+const gather = time.Second
+
+// Status is a client of the etcd resource that collects the conditions of all controllers, and writes them together, at
+// most once a pass (rule R9.2). It removes no condition.
+type Status struct {
+	v1helpers.OperatorClient
+	source Source
+	patch  func(context.Context, []byte) error
+	wake   chan struct{}
+
+	mu      sync.Mutex
+	pending map[string]operatorv1.OperatorCondition
+}
+
+// NewStatus returns a Status that Run starts. patch sends a JSON merge patch to the status of the etcd resource.
+func NewStatus(client v1helpers.OperatorClient, source Source, patch func(context.Context, []byte) error) *Status {
+	return &Status{
+		OperatorClient: client, source: source, patch: patch,
+		wake: make(chan struct{}, 1), pending: map[string]operatorv1.OperatorCondition{},
+	}
+}
+
+// ApplyOperatorStatus notes conditions for the next write.
+func (s *Status) ApplyOperatorStatus(_ context.Context, _ string, status *applyoperatorv1.OperatorStatusApplyConfiguration) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range status.Conditions {
+		s.pending[*c.Type] = operatorv1.OperatorCondition{Type: *c.Type, Status: *c.Status, Reason: *c.Reason, Message: *c.Message}
+	}
+	s.notify()
+	return nil
+}
+
+func (s *Status) notify() {
+	select {
+	case s.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Run writes conditions until ctx ends.
+func (s *Status) Run(ctx context.Context) {
+	s.source.Subscribe(s.notify)
+	var writtenIn uint64
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-s.wake:
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(gather):
+		}
+		s.mu.Lock()
+		conditions := maps.Clone(s.pending)
+		s.mu.Unlock()
+		switch p := s.source.Latest(); {
+		case len(conditions) == 0:
+		case p.Number == writtenIn:
+			s.source.AskForPass()
+		default:
+			wrote, err := s.write(ctx, conditions)
+			if err != nil {
+				klog.FromContext(ctx).Error(err, "conditions were not written")
+				s.notify()
+				continue
+			}
+			if wrote {
+				writtenIn = p.Number
+			}
+			s.mu.Lock()
+			maps.DeleteFunc(s.pending, func(name string, c operatorv1.OperatorCondition) bool { return conditions[name] == c })
+			s.mu.Unlock()
+		}
+	}
+}
+
+// write replaces the list of conditions in the version that it has read, so that it undoes nobody's change.
+func (s *Status) write(ctx context.Context, conditions map[string]operatorv1.OperatorCondition) (wrote bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, statusTimeout)
+	defer cancel()
+	spec, status, version, err := s.GetOperatorStateWithQuorum(ctx)
+	if err != nil {
+		return false, fmt.Errorf("read the etcd resource: %w", err)
+	}
+	if !IsManaged(spec) || Shows(status, slices.Collect(maps.Values(conditions))) {
+		return false, nil
+	}
+	all := slices.Clone(status.Conditions)
+	for _, name := range slices.Sorted(maps.Keys(conditions)) {
+		v1helpers.SetOperatorCondition(&all, conditions[name])
+	}
+	type object = map[string]any
+	patch, err := json.Marshal(object{"metadata": object{"resourceVersion": version}, "status": object{"conditions": all}})
+	if err == nil {
+		err = s.patch(ctx, patch)
+	}
+	return err == nil, err
+}

@@ -1,0 +1,81 @@
+package pass_test
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	operatorv1 "github.com/openshift/api/operator/v1"
+	applyoperatorv1 "github.com/openshift/client-go/operator/applyconfigurations/operator/v1"
+	"github.com/openshift/library-go/pkg/operator/v1helpers"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass/passtest"
+)
+
+// R9.2
+func TestConditionsAreWrittenTogetherAndOnceAPass(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		with := func(name string) *applyoperatorv1.OperatorStatusApplyConfiguration {
+			return applyoperatorv1.OperatorStatus().WithConditions(
+				applyoperatorv1.OperatorCondition().WithType(name).WithStatus(operatorv1.ConditionTrue).WithReason("Why").WithMessage(""))
+		}
+		resource, source := passtest.NewEtcdResource(operatorv1.Managed), &passtest.Source{}
+		writes, failures := make(chan string, 10), make(chan error, 1)
+		status := pass.NewStatus(resource, source, func(_ context.Context, patch []byte) error {
+			if len(failures) > 0 {
+				return <-failures
+			}
+			var got operatorv1.Etcd
+			err := json.Unmarshal(patch, &got)
+			written := []string{got.ResourceVersion}
+			for _, c := range got.Status.Conditions {
+				written = append(written, c.Type)
+			}
+			writes <- strings.Join(written, " ")
+			return err
+		})
+		go status.Run(t.Context())
+		report := func(client v1helpers.OperatorClient, name string) {
+			if err := client.ApplyOperatorStatus(t.Context(), name, with(name)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		want := func(when string, want ...string) {
+			t.Helper()
+			<-time.After(time.Minute)
+			var got []string
+			for len(writes) > 0 {
+				got = append(got, <-writes)
+			}
+			if !slices.Equal(got, want) {
+				t.Errorf("%s: wrote %q, want %q", when, got, want)
+			}
+		}
+
+		report(resource, "Foreign")
+		source.Publish(pass.Pass{})
+		report(status, "B")
+		report(status, "A")
+		want("two controllers", "1 Foreign A B")
+		report(status, "C")
+		want("a late one")
+		if source.Asked() == 0 {
+			t.Error("nobody asks for the pass that writes it")
+		}
+		failures <- errors.New("conflict")
+		source.Publish(pass.Pass{})
+		want("the next pass, after a failure", "1 Foreign C")
+		source.Publish(pass.Pass{})
+		report(status, "Foreign")
+		want("nothing new")
+		resource.SetLive(operatorv1.Unmanaged)
+		report(status, "D")
+		want("unmanaged")
+	})
+}
