@@ -342,7 +342,7 @@ func labFor(ctx context.Context, s *scenario.Scenario, lab session.Options) (_ s
 		lab.Families = append(lab.Families, plane.Family(family))
 	}
 	lab.ClusterAPI, lab.OperatorPod, lab.APIServerPods = s.ClusterAPI, s.OperatorPod, s.APIServerPods
-	lab.OperatorOn, lab.ShortLease = s.OperatorOn, s.ShortLease
+	lab.OperatorOn, lab.ShortLease, lab.DefaultNodeMonitor = s.OperatorOn, s.ShortLease, s.DefaultNodeMonitor
 	lab.MachineSet, lab.APIServerOperator, lab.CertificatesLive = s.MachineSet, s.APIServerOperator, time.Duration(s.CertificatesLive)
 	lab.Bootstrap, lab.Delayed, lab.FormerOperator = s.Bootstrap, s.Delayed, s.FormerOperator
 	return lab, nil

@@ -99,7 +99,7 @@ var controllers = []string{
 	"clusterrole-aggregation-controller",
 }
 
-// ControllerManagerArguments returns kube-controller-manager's.
+// ControllerManagerArguments returns kube-controller-manager's. QuickNodeMonitor may be added.
 func ControllerManagerArguments(files Files, kubeconfig, folder string, deployments bool) []string {
 	controllers := controllers
 	if deployments {
@@ -115,8 +115,8 @@ func ControllerManagerArguments(files Files, kubeconfig, folder string, deployme
 		"--root-ca-file=" + files.KubeAuthority(),
 		"--bind-address=127.0.0.1",
 		"--cert-dir=" + folder,
-		// A dead host shows within seconds, so that runs are short.
-		"--node-monitor-grace-period=16s",
-		"--node-monitor-period=2s",
 	}
 }
+
+// QuickNodeMonitor makes a dead host show within seconds, so that runs are short.
+var QuickNodeMonitor = []string{"--node-monitor-grace-period=16s", "--node-monitor-period=2s"}

@@ -99,6 +99,8 @@ type Options struct {
 	// OperatorOn is the node that the scheduler prefers for that pod. ShortLease gives it the lease of operatorConfig.
 	OperatorOn string
 	ShortLease bool
+	// DefaultNodeMonitor leaves it at Kubernetes' 50 s until the Node of a dead host is NotReady.
+	DefaultNodeMonitor bool
 	// Release is a directory with the binaries of an earlier release, which image `released` has. The cluster begins with it.
 	Release string
 	// PrivateEtcd keeps the API server's data out of the managed cluster.
@@ -543,7 +545,7 @@ func (p *Plane) startAPIServer(ctx context.Context) error {
 	return p.start(&child{
 		name:        "kube-controller-manager",
 		program:     "kubernetes",
-		arguments:   apiserver.ControllerManagerArguments(p.files, p.controllerManagerKubeconfig(), p.apiServerFolder(), p.options.OperatorPod),
+		arguments:   p.controllerManagerArguments(),
 		environment: []string{"GOGC=50"},
 	}, p.fail)
 }
@@ -629,4 +631,12 @@ func (p *Plane) cluster() payload.Cluster {
 		InPlace:         p.inPlace(),
 		Installed:       p.began.UTC().Format(time.RFC3339),
 	}
+}
+
+func (p *Plane) controllerManagerArguments() []string {
+	arguments := apiserver.ControllerManagerArguments(p.files, p.controllerManagerKubeconfig(), p.apiServerFolder(), p.options.OperatorPod)
+	if p.options.DefaultNodeMonitor {
+		return arguments
+	}
+	return append(arguments, apiserver.QuickNodeMonitor...)
 }

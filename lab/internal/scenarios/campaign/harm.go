@@ -129,7 +129,7 @@ func (w *walker) harmOperator(f faults.OperatorFault) {
 			w.step("operator: {do: %s}", f.Undo)
 		})
 	case f.Undo != "":
-		// No other move may evict the pod meanwhile. One that was paused for longer than its lease exits afterwards.
+		// No other move may evict the pod meanwhile.
 		w.step("sleep: {from: 2s, to: 20s}")
 		w.step("operator: {do: %s}", f.Undo)
 		w.step("sleep: {for: 3s}")

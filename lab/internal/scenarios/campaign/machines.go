@@ -124,6 +124,29 @@ func (w *walker) destroy() {
 	w.create(w.newHost(old))
 }
 
+// moveOperator has the operator lead on the node %s. Cordons leave the scheduler one node to choose.
+const moveOperator = `op() { kubectl -n openshift-etcd-operator "$$@"; }
+pod() { op get pods --field-selector=spec.nodeName=%[1]s -o jsonpath='{.items[*].metadata.name}'; }
+if test -z "$$(pod)"; then
+  others=$$(kubectl get nodes -o name | grep -vx node/%[1]s)
+  kubectl cordon $$others; op delete pod -l app=etcd-operator; op wait pod -l app=etcd-operator --for=condition=PodScheduled
+  kubectl uncordon $$others
+fi
+op get leases -o jsonpath='{.items[*].spec.holderIdentity}' | grep "^$$(pod)_"`
+
+// destroyOperatorsHost loses the host on which the operator leads. Nobody deletes its Node.
+func (w *walker) destroyOperatorsHost() {
+	w.settle()
+	old := pick(w.random, w.free())
+	w.fragile = true
+	w.step("run: {command: [bash, -c, %q], within: 2m}", fmt.Sprintf(moveOperator, old.name))
+	w.pause()
+	w.step("destroy: {host: %s}", old.name)
+	w.pause()
+	w.remove(old)
+	w.create(w.newHost(old))
+}
+
 // mayResize: a walk does it once, and only with faults that three voters can bear.
 func (w *walker) mayResize() bool {
 	return w.size == w.first && !w.fragile && len(w.leave) == 0 && len(w.deletable()) >= 2 && w.count(harm, cut, work, maintenance) <= 1

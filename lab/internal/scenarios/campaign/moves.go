@@ -50,6 +50,7 @@ func moves() []move {
 		{"replace behind a cut link", 4, 80, []string{"Removal"}, (*walker).mayReplaceCutOff, (*walker).replaceCutOff},
 		{"replace by command", 4, 70, []string{"Removal"}, (*walker).mayCommand, (*walker).replaceByCommand},
 		{"destroy", 2, 90, []string{"Removal"}, (*walker).atRest, (*walker).destroy},
+		{"destroy the host of the operator", 3, 110, []string{"Removal"}, (*walker).atRest, (*walker).destroyOperatorsHost},
 		{"grow", 1, 90, nil, func(w *walker) bool { return w.size == 3 && w.mayResize() }, (*walker).grow},
 		{shrinkMove, 4, 70, []string{"Removal"}, func(w *walker) bool { return w.size == 5 && w.mayResize() }, (*walker).shrink},
 		{"drain", 4, 10, []string{"Budget"}, (*walker).mayOpen, (*walker).drain},

@@ -356,7 +356,7 @@ const longestGap = 45
 func (w *walker) text(name string, seed int64) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "name: %s\nabout: 'A random walk of %d moves, from seed %d: %s.'\n", name, w.moved, seed, strings.Join(w.taken, ", "))
-	fmt.Fprintf(&text, "control-planes: %d\noperator-pod: true\nshort-lease: true\napi-server-operator: %t\n", w.first, w.rotates)
+	fmt.Fprintf(&text, "control-planes: %d\noperator-pod: true\napi-server-operator: %t\n", w.first, w.rotates)
 	fewest := w.first
 	if slices.Contains(w.taken, shrinkMove) {
 		fewest = 3

@@ -40,6 +40,11 @@ func (p *Player) operator(ctx, background context.Context, act string) error {
 	if err != nil && signal != 0 {
 		return err
 	}
+	if undone && p.signalled != 0 {
+		// Another operator may have been started meanwhile.
+		pid = p.signalled
+	}
+	p.signalled = pid
 	if p.scenario.OperatorPod && harm.Undo == "" {
 		// recordUsage records that it is down.
 		return unix.Kill(pid, signal)

@@ -73,6 +73,9 @@ var errUntaken = errors.New("the lab could not do it")
 
 // Player is a scenario that is being played.
 type Player struct {
+	// signalled is the operator's process that the last fault was done to.
+	signalled int
+
 	loadPrefix string
 	config     Config
 	scenario   *scenario.Scenario
@@ -142,7 +145,8 @@ func (p *Player) start() history.Start {
 	s := p.scenario
 	return history.Start{
 		Scenario: s.Name, Source: s.Source, Seed: p.config.Seed, PrivateEtcd: p.config.PrivateEtcd, EtcdVersion: p.config.EtcdVersion, ByHand: s.ByHand, FormerOperator: s.FormerOperator,
-		ControlPlanes: s.ControlPlanes, Victims: s.Chosen, LoadClients: s.Load.Clients, LoadWrites: s.Load.Writes,
+		DefaultNodeMonitor: s.DefaultNodeMonitor,
+		ControlPlanes:      s.ControlPlanes, Victims: s.Chosen, LoadClients: s.Load.Clients, LoadWrites: s.Load.Writes,
 		MaxWriteGap: time.Duration(s.MaxWriteGap), MinVoters: s.MinVoters, Gone: s.Gone,
 		Release: s.Release, Unfinished: s.Unfinished, Delayed: s.Delayed, Assertions: s.Assertions(), Alerts: s.Alerts,
 	}

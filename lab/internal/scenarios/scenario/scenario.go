@@ -53,10 +53,12 @@ type Scenario struct {
 	// OperatorPod runs the operator as the Deployment of its manifests, with Services and NetworkPolicies. The step `operator`
 	// then stops and starts it by scaling, and cannot partition it. Without, the operator is a process beside the hosts.
 	OperatorPod bool `yaml:"operator-pod"`
-	// OperatorOn is the node that the scheduler prefers for that pod. If its node dies, it takes minutes to move.
+	// OperatorOn is the node that the scheduler prefers for that pod.
 	OperatorOn string `yaml:"operator-on"`
-	// ShortLease gives that pod a lease of 15 s. After a kill or a power cut, the next one otherwise waits over two minutes.
+	// ShortLease gives that pod a lease of 15 s. A pod of an earlier release otherwise keeps it for over two minutes.
 	ShortLease bool `yaml:"short-lease"`
+	// DefaultNodeMonitor has the Node of a dead host turn NotReady after Kubernetes' default of 50 s, and not after 16 s.
+	DefaultNodeMonitor bool `yaml:"default-node-monitor"`
 	// Release is a commit of this repository whose operator installs the cluster. It is image `released`; writing
 	// OPERATOR_IMAGE=operator into operator.environment upgrades to the present build. For a pod, edit its Deployment.
 	Release string `yaml:"release"`

@@ -819,3 +819,17 @@
   - function: pkg/host/serve.proberSucceeds
     begin: return facts.True
   breaks: EtcdPeerLinksDegraded
+- scenario: operator-moves-off-a-dead-host
+  rule: R10.8
+  about: a new operator waits for the lease of a pod that was evicted
+  changes:
+  - function: pkg/operator/lease.lock.hasEnded
+    begin: return false, nil
+  breaks: wait until
+- scenario: operator-keeps-or-loses-the-lease
+  rule: R10.9
+  about: the Deployment keeps the stock strategy
+  changes:
+  - function: pkg/operator.adapt
+    begin: return false
+  breaks: RollingUpdate

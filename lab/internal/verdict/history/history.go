@@ -136,6 +136,8 @@ type Start struct {
 	// EtcdVersion is another version than that of the parts.
 	EtcdVersion string `json:"etcdVersion,omitempty"`
 	ByHand      bool   `json:"byHand,omitempty"`
+	// DefaultNodeMonitor: the Node of a dead host is NotReady after 50 s, and not after 16 s.
+	DefaultNodeMonitor bool `json:"defaultNodeMonitor,omitempty"`
 	// Delayed says that the bootstrap host becomes a node.
 	Delayed bool `json:"delayed,omitempty"`
 	// FormerOperator says that another operator has installed the cluster.

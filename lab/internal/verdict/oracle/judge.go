@@ -142,6 +142,7 @@ func (j *judge) recorded() {
 		return
 	}
 	gaps := slices.DeleteFunc(j.Gaps(j.Facts[0].At, j.End.At-j.afterLastSample(), longestGap), j.dark)
+	gaps = slices.DeleteFunc(gaps, j.withoutQuorum)
 	if i := slices.IndexFunc(gaps, j.fillsCaches); i >= 0 {
 		j.assume("that objects did nothing wrong while the API server filled its caches after the restore, from " + seconds(gaps[i].From) + " on")
 		gaps = slices.DeleteFunc(gaps, j.fillsCaches)
@@ -191,6 +192,17 @@ func (j *judge) dark(gap history.Gap) bool {
 		}
 		return at <= gap.To && off >= j.Start.ControlPlanes
 	})
+}
+
+// withoutQuorum: the objects were not seen while the scenario kept a majority of the members down, and none could change.
+func (j *judge) withoutQuorum(gap history.Gap) bool {
+	down := map[string]bool{}
+	for _, i := range j.Intervals {
+		if i.What == history.HostDown && i.From <= gap.From && gap.To <= i.To+apiServerWarm {
+			down[i.Subject] = true
+		}
+	}
+	return gap.Of == "objects" && !j.Start.PrivateEtcd && 2*len(down) > j.Start.ControlPlanes
 }
 
 // afterLastSample is the time at the end in which the recording was closed.

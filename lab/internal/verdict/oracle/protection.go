@@ -27,6 +27,14 @@ const (
 	restartGrace = 45 * time.Second
 )
 
+// readinessGrace is longer by as much as Kubernetes takes longer to find a Node dead.
+func (j *judge) readinessGrace() time.Duration {
+	if j.Start.DefaultNodeMonitor {
+		return readinessGrace + (50-16)*time.Second
+	}
+	return readinessGrace
+}
+
 // machineKey distinguishes a Machine from a later one with its name.
 func machineKey(m facts.Machine) string { return m.Name + " " + m.UID }
 
@@ -83,7 +91,7 @@ func (j *judge) guards() {
 	}
 	const protects = "the budget never allows an eviction that quorum cannot bear"
 	const counts = "the budget counts Machines and voters as it must"
-	bear, low := newLasting(readinessGrace), newLasting(budgetGrace)
+	bear, low := newLasting(j.readinessGrace()), newLasting(budgetGrace)
 	var unbearable, tooLow []fault
 	seen := false
 	for _, f := range j.fresh(true) {
@@ -95,7 +103,7 @@ func (j *judge) guards() {
 			allowed = f.Budget.DisruptionsAllowed
 		}
 		if bear.observe("", f.At, allowed > 0 && healthy-allowed < facts.Quorum(voters) && !j.readOnly(f.At)) {
-			unbearable = append(unbearable, faultAt(times(f.At), "at %s it has allowed %d for %s, with %d healthy of %d voters", seconds(f.At), allowed, readinessGrace, healthy, voters))
+			unbearable = append(unbearable, faultAt(times(f.At), "at %s it has allowed %d for %s, with %d healthy of %d voters", seconds(f.At), allowed, j.readinessGrace(), healthy, voters))
 		}
 		least := leastAvailable(f)
 		if low.observe("", f.At, f.Budget.Exists && !down && f.Budget.MinAvailable < least) {
@@ -175,7 +183,7 @@ func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
 		if !j.unled(e.at) && !slices.ContainsFunc(before, func(f facts.Facts) bool { return readyGuards(f) > leastAvailable(f) }) && !spared(samples, e) {
 			wrong = append(wrong, faultAt(times(e.at), "%s at %s, of %s, with %d guards Ready and %d needed", e.pod, seconds(e.at), e.by, readyGuards(last), leastAvailable(last)))
 		}
-		long := samplesReadWithin(samples, e.at-readinessGrace, e.at)
+		long := samplesReadWithin(samples, e.at-j.readinessGrace(), e.at)
 		if len(long) > 0 && !slices.ContainsFunc(long, func(f facts.Facts) bool { return bears(f, last.Guards[guard].Node) }) {
 			voters, healthy := last.Voters()
 			fatal = append(fatal, faultAt(times(e.at), "%s at %s, of %s, with %d healthy of %d voters", e.pod, seconds(e.at), e.by, healthy, voters))

@@ -66,3 +66,23 @@ func TestTheAPIServerFillsItsCachesAfterARestore(t *testing.T) {
 		}
 	}
 }
+
+func TestNoObjectIsMissedWithoutQuorum(t *testing.T) {
+	for name, test := range map[string]struct {
+		down []string
+		from time.Duration
+		want bool
+	}{
+		"two of three are down": {[]string{"a", "b"}, 20 * second, true},
+		"one is down":           {[]string{"a"}, 20 * second, false},
+		"it began before":       {[]string{"a", "b"}, 5 * second, false},
+	} {
+		j := &judge{Recording: history.Recording{Start: history.Start{ControlPlanes: 3}}}
+		for _, host := range test.down {
+			j.Intervals = append(j.Intervals, history.Interval{What: history.HostDown, Subject: host, From: 10 * second, To: 40 * second})
+		}
+		if got := j.withoutQuorum(history.Gap{From: test.from, To: 45 * second, Of: "objects"}); got != test.want {
+			t.Errorf("%s: excused: %t", name, got)
+		}
+	}
+}

@@ -69,6 +69,5 @@ steps:
 - wait: {until: 'not node("master-1").ready', within: 1m}
 # What a cloud's node controller does when an instance is gone.
 - delete: {object: {apiVersion: v1, kind: Node, name: master-1}}
-# The next operator must see the lease unchanged for over two minutes.
 - wait: {until: 'not hostsMember("master-1") and healthyVoters == 3', within: 7m}
 - wait: {until: 'not machine("master-1").exists', within: 2m}
