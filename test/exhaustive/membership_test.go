@@ -130,11 +130,25 @@ func deathTakes(w *world, t *tally, i int) time.Duration {
 	switch {
 	case n != nil && n.node == nodeAbsent, t.hostOf(w, i).failed, t.wellVoters >= w.desired:
 		return 30 * time.Second
+	case replacementWaits(w, t):
+		return time.Minute
 	case n != nil && n.present() && n.cordoned:
 		return 10 * time.Minute
 	default:
 		return 5 * time.Minute
 	}
+}
+
+// replacementWaits: a node could join if all voters were healthy, or a healthy learner is on a Machine that stays.
+func replacementWaits(w *world, t *tally) bool {
+	for j := 0; j < w.n; j++ {
+		h := &w.hosts[j]
+		if h.role == noMember && isReadyToJoin(w, t, j) ||
+			h.role.learns() && t.healthy[j] && t.kind[j] == ownerFound && t.hostOf(w, j).machine == live {
+			return true
+		}
+	}
+	return false
 }
 
 // leavesSoon: a healthy voter whose Machine is deleting has its replacement, and all voters live (rules R6.2, R6.3).
@@ -287,7 +301,9 @@ func (h *host) holds() bool {
 }
 
 // mayAdd: rule R5.1.
-func mayAdd(w *world, t *tally, i int) bool {
+func mayAdd(w *world, t *tally, i int) bool { return isReadyToJoin(w, t, i) && t.votersWell(w, -1) }
+
+func isReadyToJoin(w *world, t *tally, i int) bool {
 	h := &w.hosts[i]
 	if h.node != nodeReady || h.cordoned || h.nodeDeleting || h.noPeerAddress || h.pod != podWaiting || h.guard != noGuard && h.guard != guardDeleting {
 		return false
@@ -300,7 +316,7 @@ func mayAdd(w *world, t *tally, i int) bool {
 			return false
 		}
 	}
-	return (t.joining == 0 || mayJoinBesideLearner(w, t)) && t.votersWell(w, -1) && !hasSurplusNodes(w, t)
+	return (t.joining == 0 || mayJoinBesideLearner(w, t)) && !hasSurplusNodes(w, t)
 }
 
 // hasSurplusNodes: rule R5.1, no voter is missing, and more Nodes have the label than a replacement explains.

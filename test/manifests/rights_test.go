@@ -74,7 +74,8 @@ func TestTheOperatorHasListedRightsOnly(t *testing.T) {
 	for _, role := range decoded[rbacv1.ClusterRole](t, "ClusterRole") {
 		check(role.Name, role.Rules)
 		for _, rule := range role.Rules {
-			if slices.Contains(rule.Resources, "configmaps") || slices.Contains(rule.Resources, "pods") {
+			// A drain lists the pods of a node, whatever their namespace.
+			if slices.Contains(rule.Resources, "configmaps") || slices.Contains(rule.Resources, "pods") && !slices.Equal(rule.Verbs, []string{"list"}) {
 				t.Errorf("%s: that belongs to namespaces: %v", role.Name, rule)
 			}
 		}

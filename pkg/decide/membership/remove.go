@@ -205,7 +205,7 @@ func (p *draft) replacementWaits(orArbiter bool) bool {
 		}
 	}
 	return slices.ContainsFunc(p.SortedMembers, func(m *facts.HostedMember) bool {
-		return m.Learner && m.IsHealthy() && !m.Leaves() && (orArbiter || !gate.IsArbiter(p.View, m))
+		return m.Learner && m.IsHealthy() && m.Machine != nil && !m.Machine.Deleting && (orArbiter || !gate.IsArbiter(p.View, m))
 	})
 }
 

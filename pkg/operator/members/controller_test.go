@@ -379,8 +379,7 @@ func TestTheTableShowsRoleHealthVersionAndSize(t *testing.T) {
 		}))
 	want := map[string]string{
 		"a": `{"name":"node-a","role":"leader","health":"healthy","version":"3.6.16","databaseMiB":121}`,
-		"b": `{"name":"node-b","role":"voter","health":"unhealthy","version":"3.6.16","databaseMiB":1,"unhealthySince":"` +
-			h.clock.Now().Add(-time.Minute).UTC().Format(time.RFC3339) + `"}`,
+		"b": `{"name":"node-b","role":"voter","health":"unhealthy","version":"3.6.16","databaseMiB":1,"unhealthySince":"2026-01-01T00:59:00Z"}`,
 		"c": `{"name":"node-c","role":"voter","health":"unhealthy","alarms":["CORRUPT","NOSPACE"]}`,
 		"d": `{"name":"NAME-PENDING-192.0.2.13","role":"unstarted","health":"unknown"}`,
 		"e": `{"name":"node-e","role":"learner","health":"healthy","version":"3.6.16","databaseMiB":1}`,

@@ -51,7 +51,7 @@ func table(s *facts.Snapshot, broken []facts.Link, published map[string]string) 
 			r.DatabaseMiB = settle(r.DatabaseMiB, before.DatabaseMiB)
 			r.Version = cmp.Or(r.Version, before.Version)
 		}
-		if m.Health == facts.Unhealthy {
+		if m.Started && m.Health == facts.Unhealthy {
 			r.UnhealthySince = cmp.Or(before.UnhealthySince, s.ObservedAt.Add(-m.UnhealthyFor).UTC().Truncate(time.Second))
 		}
 		text, _ := json.Marshal(r) // Strings, numbers and times of this era always encode.
