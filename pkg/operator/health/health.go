@@ -112,6 +112,6 @@ func (c *Check) stuckQueues() []string {
 }
 
 func queueOf(m *dto.Metric) string {
-name := facts.First(m.GetLabel(), func(label *dto.LabelPair) bool { return label.GetName() == "name" })
-return cmp.Or(name.GetValue(), "without a name")
+	name := facts.First(m.GetLabel(), func(label *dto.LabelPair) bool { return label.GetName() == "name" })
+	return cmp.Or(name.GetValue(), "without a name")
 }
