@@ -32,8 +32,12 @@ steps:
 - run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
 - run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator OPERATOR_IMAGE=operator']}
 - operator: {do: start}
+- run: {command: [bash, hosts-have, etcd-member], within: 6m}
+# Both releases may have the same pod, so a revision is asked for. It starts each member with the new etcd-member.
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    merge: {spec: {forceRedeploymentReason: upgraded}}
 - wait: {until: 'revision > 1 and healthyVoters == 3 and all(revisions, .current == revision and .target == 0)', within: 6m}
-- run: {command: [bash, hosts-have, etcd-member], within: 2m}
 - release: {name: one member is away at a time in the upgrade}
 - run:
     command: [lab-ssh, master-0, /usr/local/bin/cluster-restore.sh, /var/lib/for-later]
@@ -55,6 +59,9 @@ steps:
 - run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=released']}
 - run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator OPERATOR_IMAGE=released']}
 - operator: {do: start}
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    merge: {spec: {forceRedeploymentReason: rolled back}}
 - run:
     command: [sh, -c, 'test "$$(kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision})" -gt "$$(cat revision)"']
     within: 2m
