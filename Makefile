@@ -180,8 +180,8 @@ tools: lab-parts ## Build the etcd that tests run into bin/tools/
 .PHONY: demo lab test-replacement test-lab-failures test-lab-sources test-lab test-lab-further test-lab-full selftest campaign
 demo: ## Replace a machine under load on the local control plane, watch it, and judge what happened
 lab: ## Start the local control plane with the operator, and show it until Ctrl-C
-test-replacement: ## Replace a machine on the local control plane
-test-lab-failures: ## Play an installation, a dead host and a restore on the local control plane
+test-replacement: ## Install a cluster on the local control plane, and replace one of its machines
+test-lab-failures: ## Play a dead host and a restore on the local control plane
 test-lab-sources: ## Lint the local control plane, and run those of its tests that start nothing
 test-lab: ## Do the three above
 test-lab-further: ## Play further replacements, drains and a CA rotation on the local control plane

@@ -49,7 +49,7 @@ FULL_SEEDS ?= 1 2 3
 # `make test` plays the first of SHORT, and `make test-ci` the others. With more,
 # .ci/run would exceed its hour on a new machine.
 # REPEATED is played with every one of FULL_SEEDS, the others with SEED.
-SHORT := replace-created-first replace-one dead-host restore
+SHORT := replace-one dead-host restore
 FURTHER := operator-killed rotate-signer replace-three-at-once learner-host-dies two-drains-no-deadlock two-voters-left-no-drain \
 	broken-link new-host-reaches-only-the-leader new-address-waits short-fault-under-hold \
 	operator-moves-off-a-dead-host operator-keeps-or-loses-the-lease

@@ -115,5 +115,9 @@ func dueIn(number int) []move {
 			due = append(due, m)
 		}
 	}
+	// Only the first one gets an obstacle right before it.
+	if i := slices.IndexFunc(due, func(m move) bool { return slices.Contains(chores, m.name) }); i > 0 {
+		due[0], due[i] = due[i], due[0]
+	}
 	return due
 }

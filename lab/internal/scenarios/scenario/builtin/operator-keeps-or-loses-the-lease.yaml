@@ -1,9 +1,9 @@
 name: operator-keeps-or-loses-the-lease
-about: An outage of the API for 70 s deposes nobody. An operator that hangs without a kubelet is replaced although its Deployment was the stock one, and writes nothing when it wakes.
+about: An outage of the API for 70 s deposes nobody; an operator that hangs without a kubelet is replaced although its Deployment was the stock one, and writes nothing when it wakes.
 control-planes: 3
 operator-pod: true
 operator-on: master-0
-load: {clients: 3, writes: 12}
+load: {clients: 4, writes: 200}
 max-write-gap: 90s
 deadline: 12m
 steps:

@@ -1,12 +1,12 @@
 # The figures of docs/performance.md about a dead host come from this scenario.
 name: operator-moves-off-a-dead-host
-about: The operator's host dies, and `oc etcd replace` runs at once. The ClusterOperator names the member within 90 s, and three voters are healthy within 150 s.
+about: The operator's host dies, and `oc etcd replace` runs at once; the ClusterOperator names the member within 90 s, and three voters are healthy within 150 s.
 control-planes: 3
 operator-pod: true
 operator-on: $dead
 default-node-monitor: true
 victims: [dead]
-load: {clients: 3, writes: 12}
+load: {clients: 4, writes: 200}
 max-write-gap: 15s
 min-voters: 2
 gone: [$dead]
