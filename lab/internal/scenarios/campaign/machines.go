@@ -3,6 +3,7 @@ package campaign
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // This file has the moves that create and delete Machines.
@@ -114,6 +115,7 @@ func (w *walker) protected(h *host) {
 // destroy loses a host for good; what people and a cloud do then follows.
 func (w *walker) destroy() {
 	w.settle()
+	w.linksRecover()
 	old := pick(w.random, w.free())
 	w.fragile = true
 	w.step("destroy: {host: %s}", old.name)
@@ -122,6 +124,13 @@ func (w *walker) destroy() {
 	w.step("delete: {object: {apiVersion: v1, kind: Node, name: %s}}", old.name)
 	w.pause()
 	w.create(w.newHost(old))
+}
+
+// linksRecover waits until TCP has retried on links that were cut. Until then the hosts that stay may be no majority.
+func (w *walker) linksRecover() {
+	if slices.ContainsFunc(w.steps, func(step string) bool { return strings.HasPrefix(step, "heal-link") }) {
+		w.step("sleep: {for: 45s}")
+	}
 }
 
 // moveOperator has the operator lead on the node %s. Cordons leave the scheduler one node to choose.
@@ -137,6 +146,7 @@ op get leases -o jsonpath='{.items[*].spec.holderIdentity}' | grep "^$$(pod)_"`
 // destroyOperatorsHost loses the host on which the operator leads. Nobody deletes its Node.
 func (w *walker) destroyOperatorsHost() {
 	w.settle()
+	w.linksRecover()
 	old := pick(w.random, w.free())
 	w.fragile = true
 	w.step("run: {command: [bash, -c, %q], within: 2m}", fmt.Sprintf(moveOperator, old.name))
