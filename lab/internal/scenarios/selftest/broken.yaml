@@ -825,7 +825,7 @@
   changes:
   - function: pkg/operator/lease.lock.hasEnded
     begin: return false, nil
-  breaks: wait until
+  breaks: wait until operator("Available").message contains
 - scenario: operator-keeps-or-loses-the-lease
   rule: R10.9
   about: the Deployment keeps the stock strategy
