@@ -56,7 +56,7 @@ func member(s facts.Snapshot, id facts.MemberID) *facts.Member {
 // The guard's /readyz is local and a host that is cut off cannot tell that it is (rule R7.2), so that the budget rests on
 // the operator's own probe, and idle passes are a minute apart (invariant I10, case G13).
 func TestAVoterThatFailsWhileNothingIsInFlightIsFoundLongBeforeTheNextRegularPass(t *testing.T) {
-	const begin, probe = 2 * pass.MinInterval, etcdclient.ProbeTimeout
+	const begin, probe = 2 * pass.Rest, etcdclient.ProbeTimeout
 	for name, test := range map[string]struct {
 		fault  func(w *world, id facts.MemberID)
 		within time.Duration
@@ -98,7 +98,7 @@ func TestAVoterIsAttendedAgainAfterItCameBack(t *testing.T) {
 		subject := loop.Latest().Snapshot.Members[1].ID
 		for range 3 {
 			w.etcd.Kill(t, subject)
-			if took := w.unhealthyAfter(loop, subject); took > 2*pass.MinInterval {
+			if took := w.unhealthyAfter(loop, subject); took > 2*pass.Rest {
 				t.Errorf("found after %s", took)
 			}
 			w.etcd.Start(t, subject)
@@ -184,7 +184,7 @@ func TestAMemberThatIsRemovedIsLeftAtTheNextList(t *testing.T) {
 			addresses = append(addresses, u.Hostname())
 		}
 		w.put(endpointsMap(addresses...))
-		w.pass(2 * pass.MinInterval)
+		w.pass(2 * pass.Rest)
 		synctest.Wait()
 		if m := member(loop.Latest().Snapshot, removed); m != nil {
 			t.Fatalf("it is still listed: %+v", m)

@@ -20,11 +20,7 @@ const (
 	Busy = 15 * time.Second
 	// Idle is the pace while nothing is.
 	Idle = time.Minute
-	// MinInterval is the least time between the end of a pass and the beginning of the next, however much changes meanwhile.
-	MinInterval = 250 * time.Millisecond
-	// Rest was that time.
-	//
-	// Deprecated: the Loop uses MinInterval.
+	// Rest is the least time between the end of a pass and the beginning of the next, however much changes meanwhile.
 	Rest = time.Second
 	// Limit bounds one observation. All reads have shorter deadlines of their own; together they stay below it.
 	Limit = time.Minute
@@ -72,12 +68,12 @@ func NewLoop(config LoopConfig) *Loop {
 }
 
 // Run makes passes until ctx ends: at once, then Busy or Idle apart, and earlier if something changed or AskForPass was
-// called, but never with less than MinInterval between two.
+// called, but never with less than Rest between two.
 func (l *Loop) Run(ctx context.Context) {
 	for ctx.Err() == nil {
 		began := l.config.Clock.Now()
 		pace := l.once(ctx)
-		l.sleep(ctx, MinInterval, nil)
+		l.sleep(ctx, Rest, nil)
 		l.sleep(ctx, pace-l.config.Clock.Since(began), l.wake)
 	}
 }

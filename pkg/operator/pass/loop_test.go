@@ -156,7 +156,7 @@ func TestASlowObservationDoesNotShiftThePace(t *testing.T) {
 	})
 }
 
-func TestChangesWakeTheLoopButNeverWithoutARest(t *testing.T) {
+func TestChangesWakeTheLoopButNeverMoreThanOnceASecond(t *testing.T) {
 	o := &observer{sees: world.New()}
 	run(t, pass.LoopConfig{}, o, func(t *testing.T, loop *pass.Loop) {
 		began := time.Now()
@@ -167,10 +167,10 @@ func TestChangesWakeTheLoopButNeverWithoutARest(t *testing.T) {
 		after(5 * s)
 		for range 30 {
 			o.changed()
-			after(pass.MinInterval / 10)
+			after(100 * time.Millisecond)
 		}
 		after(5 * s)
-		want := []time.Duration{0, 10 * s, 15 * s, 15*s + pass.MinInterval, 15*s + 2*pass.MinInterval, 15*s + 3*pass.MinInterval}
+		want := []time.Duration{0, 10 * s, 15 * s, 16 * s, 17 * s, 18 * s}
 		if diff := cmp.Diff(want, o.since(began)); diff != "" {
 			t.Errorf("unexpected passes (-want +got):\n%s", diff)
 		}
@@ -184,7 +184,7 @@ func TestWhatChangesDuringAPassCausesAnother(t *testing.T) {
 		after(s)
 		loop.AskForPass()
 		after(30 * s)
-		if diff := cmp.Diff([]time.Duration{0, 3*s + pass.MinInterval}, o.since(began)); diff != "" {
+		if diff := cmp.Diff([]time.Duration{0, 4 * s}, o.since(began)); diff != "" {
 			t.Errorf("unexpected passes (-want +got):\n%s", diff)
 		}
 	})
@@ -350,7 +350,7 @@ func TestARecordThatCannotBeWrittenHoldsNothingUp(t *testing.T) {
 				t.Fatalf("pass %d, want %d", got, number+1)
 			}
 			loop.AskForPass()
-			after(pass.MinInterval)
+			after(pass.Rest)
 		}
 	})
 	passes, torn := decoded(record.String())
