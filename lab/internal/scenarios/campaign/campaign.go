@@ -154,7 +154,9 @@ func (c *campaign) walk(ctx context.Context, n int) error {
 	case len(broken) > 0:
 		return c.shorten(ctx, w, folder, broken)
 	case len(unproven) > 0:
+		// Only the recording shows whether the machine was too slow, or the cluster did not answer.
 		c.figures.Unproven[w.Name] = unproven
+		return nil
 	}
 	// For a walk that holds, the verdict is enough; the scenario can be played again.
 	return errors.Join(os.Remove(filepath.Join(folder, history.File)), os.RemoveAll(filepath.Join(folder, history.MonitoringFile)), os.RemoveAll(filepath.Join(folder, "lab")))

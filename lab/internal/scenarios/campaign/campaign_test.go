@@ -176,7 +176,10 @@ func TestAFailureThatDoesNotComeBackIsKeptAsItWas(t *testing.T) {
 
 func TestWhatIsNotProvenIsReported(t *testing.T) {
 	l := &lab{judge: func(int, int) (oracle.Verdict, error) { return verdict(oracle.NotProven, "a claim", "a gap"), nil }}
-	figures, _, err := run(t, l, Settings{Walks: 2})
+	figures, folder, err := run(t, l, Settings{Walks: 2})
+	if _, err := os.Stat(filepath.Join(folder, "walk-002", history.File)); err != nil {
+		t.Errorf("the recording is not kept: %v", err)
+	}
 	if err != nil || len(figures.Violations) > 0 || !strings.Contains(figures.String(), "not proven in walk-002: a claim: a gap") || len(l.plays) != 2 {
 		t.Errorf("%d plays, %v\n%s", len(l.plays), err, figures)
 	}
