@@ -23,6 +23,8 @@ const (
 	patience = 30 * time.Minute
 	// maxLearners is as in the pod. etcd refuses data that have more learners.
 	maxLearners = "8"
+	// compactionKey is where API servers take turns at compacting etcd.
+	compactionKey = "compact_rev_key"
 )
 
 // prepare restores the backup beside the data, and sees that etcd serves it.
@@ -82,6 +84,9 @@ func (r *restoring) try(ctx context.Context, work string) error {
 		if err := r.client.RecordRestore(ctx, endpoint, record); err != nil {
 			return err
 		}
+		if err := r.ensureCompactionKey(ctx, endpoint); err != nil {
+			return err
+		}
 		if err := r.writeHostChanges(ctx, endpoint); err != nil {
 			return err
 		}
@@ -93,6 +98,15 @@ func (r *restoring) try(ctx context.Context, work string) error {
 		}
 		return r.client.AddReplaced(ctx, endpoint, replaced)
 	})
+}
+
+// ensureCompactionKey adds the key to data from before the cluster's first compaction. An API server that has seen it
+// panics if it is gone. The value is the one that API servers begin with.
+func (r *restoring) ensureCompactionKey(ctx context.Context, endpoint string) error {
+	if value, err := r.client.ReadKey(ctx, endpoint, compactionKey); err != nil || value != "" {
+		return err
+	}
+	return r.client.WriteKey(ctx, endpoint, compactionKey, "0")
 }
 
 // serve lets etcd serve data on ports of its own, to nobody but this program.

@@ -173,6 +173,24 @@ func TestAClusterIsRestoredOnOneHostWhileTheOthersServe(t *testing.T) {
 	}
 }
 
+// An API server that has compacted before reads this key without checking that it exists.
+func TestARestoreLeavesTheKeyOfCompactionsInPlace(t *testing.T) {
+	t.Parallel()
+	c := startAsPods(t, 1)
+	h := c.hosts[0]
+	c.put(t, h, 0, 10)
+	early := c.backUp(t, h)
+	c.store(t, h, "compact_rev_key", "1")
+	for folder, want := range map[string]string{early: "0", c.backUp(t, h): "1"} {
+		c.restores(t, h, c.restoreOn(t, h, folder), 10)
+		client := etcdclient.New(etcdclient.Config{TLS: c.TLS()})
+		if got, err := client.ReadKey(t.Context(), h.url(clientPort), "compact_rev_key"); got != want {
+			t.Errorf("got %q, %v; want %q", got, err, want)
+		}
+		client.Close()
+	}
+}
+
 // Without quorum, whoever could bring it back has to be off.
 func TestWithoutQuorumEachOtherHostMustBeOff(t *testing.T) {
 	c := startAsPods(t, 3)
