@@ -3,6 +3,7 @@ package operator
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -15,6 +16,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/members"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/restored"
 )
 
 // routineWork are conditions that do not make the ClusterOperator Progressing (rule R9.2). Administrators and upgrades wait
@@ -37,8 +39,16 @@ func (c withoutRoutineWork) GetOperatorState() (*operatorv1.OperatorSpec, *opera
 	status.Conditions = slices.DeleteFunc(status.Conditions, func(c operatorv1.OperatorCondition) bool {
 		return slices.Contains(routineWork, c.Type)
 	})
+	// A stranger at an old address must not block upgrades, as Degraded=Unknown would. The message is still shown.
+	if c := v1helpers.FindOperatorCondition(status.Conditions, restored.FormerDegraded); c != nil && c.Status == operatorv1.ConditionUnknown {
+		c.Status = operatorv1.ConditionFalse
+	}
 	return spec, status, version, nil
 }
+
+// inertia says how long a condition is Degraded before the ClusterOperator is. A split brain does not wait (rule R17.1).
+var inertia = status.MustNewInertia(degradedInertia,
+	status.InertiaCondition{ConditionTypeMatcher: regexp.MustCompile("^" + restored.FormerDegraded + "$")}).Inertia
 
 // gist changes when more than the messages of the ClusterOperator must change. The first Degraded condition counts, despite the inertia.
 func gist(client v1helpers.OperatorClient, versions status.VersionGetter) string {
@@ -48,8 +58,9 @@ func gist(client v1helpers.OperatorClient, versions status.VersionGetter) string
 	}
 	seen := map[string]bool{}
 	for _, c := range present.Conditions {
-		if (c.Type == members.LinksDegraded || c.Type == "EtcdMembersDegraded") && c.Status == operatorv1.ConditionTrue {
-			// A broken link or an unhealthy member is shown at once, also beside another Degraded condition (rule R21.4).
+		urgent := c.Type == members.LinksDegraded || c.Type == "EtcdMembersDegraded" || c.Type == restored.FormerDegraded
+		if urgent && c.Status == operatorv1.ConditionTrue {
+			// These are shown at once, also beside another Degraded condition (rules R17.1, R21.4).
 			seen[c.Type] = true
 		}
 		for _, kind := range []string{

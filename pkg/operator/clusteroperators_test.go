@@ -69,6 +69,27 @@ func TestNeitherADrainNorADefragmentationIsProgressOfTheCluster(t *testing.T) {
 	}
 }
 
+// R17.1
+func TestASplitBrainDegradesTheClusterOperatorAtOnceAndADoubtNever(t *testing.T) {
+	for _, test := range []struct {
+		name      string
+		age       time.Duration
+		has, want operatorv1.ConditionStatus
+	}{
+		{"EtcdFormerClusterDegraded", time.Second, "True", "True"},
+		{"EtcdFormerClusterDegraded", time.Hour, "Unknown", "False"},
+		{"GuardControllerDegraded", time.Minute, "True", "False"},
+	} {
+		c := operatorv1.OperatorCondition{Type: test.name, Status: test.has, Message: "the cause"}
+		c.LastTransitionTime.Time = time.Now().Add(-test.age)
+		_, shown, _, _ := withoutRoutineWork{showing(c)}.GetOperatorState()
+		got := status.UnionCondition("Degraded", "False", inertia, shown.Conditions...)
+		if got.Status != test.want || got.Message != test.name+": the cause" {
+			t.Errorf("%+v: got %+v", test, got)
+		}
+	}
+}
+
 func TestConditionsThatOpenShiftRequiresStayAndAreFalse(t *testing.T) {
 	source, etcd := &passtest.Source{}, passtest.NewEtcdResource(operatorv1.Managed)
 	left := applyoperatorv1.OperatorCondition().WithType("FSyncControllerDegraded").WithStatus("True").

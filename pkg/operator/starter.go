@@ -300,7 +300,7 @@ func clusterOperatorStatus(ctx context.Context, cc *controllercmd.ControllerCont
 	clusterOperators := informers.Config().V1().ClusterOperators()
 	controller := status.NewClusterOperatorStatusController(
 		name, related, c.config.ConfigV1(), clusterOperators, withoutRoutineWork{c.etcd}, versions, cc.EventRecorder, cc.Clock,
-	).WithDegradedInertia(status.MustNewInertia(degradedInertia).Inertia)
+	).WithDegradedInertia(inertia)
 	controller.WithRelatedObjectsFunc(func() (bool, []configv1.ObjectReference) { return relatedMachines(source.Latest()) })
 	result := paced(controller, cc, func() string { return gist(withoutRoutineWork{c.etcd}, versions) },
 		c.etcd.Informer(), clusterOperators.Informer())

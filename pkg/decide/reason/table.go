@@ -69,6 +69,9 @@ const (
 	R17_5 Rule = "R17.5"
 	R17_6 Rule = "R17.6"
 	R17_9 Rule = "R17.9"
+
+	R17_11 Rule = "R17.11"
+
 	R18_1 Rule = "R18.1"
 	R18_2 Rule = "R18.2"
 	R18_3 Rule = "R18.3"
@@ -444,6 +447,11 @@ const (
 	RestoreInProgress      Reason = "RestoreInProgress"
 	RestoreStalled         Reason = "RestoreStalled"
 	FormerClusterServes    Reason = "FormerClusterServes"
+	FormerHostUnverified   Reason = "FormerHostUnverified"
+	FormerHostsUnknown     Reason = "FormerHostsUnknown"
+	RebuildNotRestored     Reason = "RebuildNotRestored"
+	RebuildLostKubeletRuns Reason = "RebuildLostKubeletRuns"
+	RebuildWaitsForKubelet Reason = "RebuildWaitsForKubelet"
 )
 
 // AtOnce is the deadline of a Reason that counts as Degraded as soon as it is found.
@@ -1442,6 +1450,24 @@ var Entries = []Entry{
 	{Reason: FormerClusterServes, Rule: R17_1, Group: "Restores",
 		Message: "split brain: the cluster from before the restore has quorum again, and serves on {subject}",
 		Unblock: "run `sudo /usr/local/bin/disable-etcd.sh` on each of these hosts, or switch them off; their data is kept", DegradedAfter: AtOnce},
+	{Reason: FormerHostUnverified, Rule: R17_1, Group: "Restores",
+		Message: "a split brain cannot be ruled out: {subject} had a member before the restore, and has a server on etcd's port " +
+			"that the operator cannot ask, for example because it has another CA",
+		Unblock: "if that is a host of the old cluster, run `sudo /usr/local/bin/disable-etcd.sh` there, or switch it off; " +
+			"if its address belongs to another cluster by now, no action is needed"},
+	{Reason: FormerHostsUnknown, Rule: R17_1, Group: "Restores",
+		Message: "a split brain cannot be ruled out, because the hosts from before the last restore are not known: {other}",
+		Unblock: "if this lasts, check that each of those hosts has rejoined or is off for good; " +
+			"`etcdctl del etcd.openshift.io/restore` then ends this report"},
+	{Reason: RebuildNotRestored, Rule: R17_11, Group: "Restores",
+		Message: "this cluster was not restored from that backup",
+		Unblock: "check --kubeconfig"},
+	{Reason: RebuildLostKubeletRuns, Rule: R17_11, Group: "Restores",
+		Message: "the kubelet of {subject} has run since the backup",
+		Unblock: "if that is a lost host, switch it off for good, run `oc delete lease -n kube-node-lease {subject}`, and run this again"},
+	{Reason: RebuildWaitsForKubelet, Rule: R17_11, Group: "Restores",
+		Message: "no kubelet named {subject} has reached the API server since the restore",
+		Unblock: "check that this is the name that rebuild.sh printed, and that `api-int` leads to that host"},
 	{Reason: QuorumNotLost, Rule: R17_5, Group: "Restores",
 		Message: "the cluster has quorum, so it needs no restore",
 		Unblock: "to replace a lost member, see docs/replace-machine.md#if-the-old-host-is-dead"},

@@ -65,8 +65,8 @@ func TestWhatHappensNext(t *testing.T) {
 			t.Errorf("%s: %s", name, diff)
 		}
 	}
-	// The operator finds that one, after the restore.
-	seen[reason.FormerClusterServes] = true
+	// The operator finds these, after the restore.
+	seen[reason.FormerClusterServes], seen[reason.FormerHostUnverified], seen[reason.FormerHostsUnknown] = true, true, true
 	for _, entry := range reason.Entries {
 		if entry.Group == "Restores" && (entry.Rule == reason.R17_1 || entry.Rule == reason.R17_5) && !seen[entry.Reason] {
 			t.Errorf("no situation has %s", entry.Reason)

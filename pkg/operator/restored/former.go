@@ -2,6 +2,8 @@ package restored
 
 import (
 	"context"
+	"crypto/tls"
+	"errors"
 	"net/url"
 	"slices"
 	"strings"
@@ -18,7 +20,9 @@ import (
 
 const (
 	formerName = "EtcdFormerCluster"
-	askEvery   = time.Minute
+	// FormerDegraded is the condition that reports a split brain. It is Unknown while one cannot be ruled out.
+	FormerDegraded = formerName + "Degraded"
+	askEvery       = time.Minute
 )
 
 // Asker asks hosts that are no members: *etcdclient.Client.
@@ -31,54 +35,94 @@ type Asker interface {
 type former struct {
 	etcd  Asker
 	clock clock.PassiveClock
-	// endpoints are those of the members before the restore that created cluster.
+	// endpoints are those of the members before the restore that created cluster. unlisted says why they are not known.
 	cluster   uint64
 	endpoints []string
-	asked     time.Time
-	found     []pass.Line
+	unlisted  error
+	// found is a split brain, and doubts are what keeps the operator from ruling one out.
+	asked         time.Time
+	found, doubts []pass.Line
 }
 
 // NewFormer returns the controller that reports a split brain (rule R17.1). Hosts that were lost at a restore ask
 // only the addresses that they knew, so they can start their cluster again without hearing of this one.
 func NewFormer(etcd Asker, clock clock.PassiveClock) pass.Controller {
-	return pass.Controller{Name: formerName, Act: (&former{etcd: etcd, clock: clock}).act,
-		Conditions: func(_ *pass.Pass, degraded, _ []pass.Line) []operatorv1.OperatorCondition {
-			return []operatorv1.OperatorCondition{pass.Condition(formerName+"Degraded", degraded)}
-		}}
+	f := &former{etcd: etcd, clock: clock}
+	return pass.Controller{Name: formerName, Act: f.act, Conditions: f.conditions}
 }
 
-func (f *former) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
-	if p.Etcd.Restore.Exists.Fails() {
-		return r
+func (f *former) act(ctx context.Context, p *pass.Pass) pass.Result {
+	due := f.clock.Since(f.asked).Abs() >= askEvery
+	if cluster := p.Snapshot.ClusterID; cluster != 0 && (cluster != f.cluster || f.unlisted != nil && due) {
+		f.cluster, due = cluster, true
+		f.endpoints, f.unlisted = f.list(ctx, p.Endpoints)
 	}
-	if cluster := p.Snapshot.ClusterID; cluster != 0 && cluster != f.cluster && p.Etcd.Restore.Exists.Holds() {
-		record, err := f.etcd.RestoreOf(ctx, p.Endpoints, cluster)
-		if err != nil || record == nil {
-			return pass.Result{Unread: true}
-		}
-		f.cluster, f.endpoints, f.asked = cluster, strings.Fields(record.Former), time.Time{}
+	if due && f.cluster != 0 {
+		f.asked = f.clock.Now()
+		f.found, f.doubts = f.ask(ctx, p.Etcd.Members)
 	}
-	if f.clock.Since(f.asked).Abs() >= askEvery {
-		f.asked, f.found = f.clock.Now(), f.ask(ctx)
-	}
-	return pass.Result{Findings: f.found, Unread: f.cluster == 0}
+	return pass.Result{Findings: f.found}
 }
 
-// ask finds the hosts where another cluster has a leader. The etcd of a stranger who got such an address fails the handshake.
-func (f *former) ask(ctx context.Context) []pass.Line {
-	serving := make([]string, len(f.endpoints))
+// conditions leaves what an earlier process has reported until this one has asked.
+func (f *former) conditions(_ *pass.Pass, degraded, _ []pass.Line) []operatorv1.OperatorCondition {
+	if f.cluster == 0 {
+		return nil
+	}
+	c := pass.Condition(FormerDegraded, slices.Concat(degraded, f.doubts))
+	if len(degraded) == 0 && len(f.doubts) > 0 {
+		c.Status = operatorv1.ConditionUnknown
+	}
+	return []operatorv1.OperatorCondition{c}
+}
+
+// list returns the former endpoints; none for a cluster that was never restored.
+func (f *former) list(ctx context.Context, members []string) ([]string, error) {
+	record, err := f.etcd.RestoreOf(ctx, members, f.cluster)
+	switch {
+	case err != nil || record == nil:
+		return nil, err
+	case record.Former == "":
+		return nil, errors.New("the release that made the restore did not record them")
+	}
+	return strings.Fields(record.Former), nil
+}
+
+// ask finds the hosts where another cluster has a leader, and those where something serves that cannot be asked. The
+// latter may be an old host with another CA, or a stranger who got its address.
+func (f *former) ask(ctx context.Context, members []etcdclient.Member) (found, doubts []pass.Line) {
+	if f.unlisted != nil {
+		return nil, pass.Say(reason.Finding{Reason: reason.FormerHostsUnknown, Other: f.unlisted.Error()})
+	}
+	serving, unverified := make([]string, len(f.endpoints)), make([]string, len(f.endpoints))
 	var asked sync.WaitGroup
 	for i, endpoint := range f.endpoints {
+		u, err := url.Parse(endpoint)
+		if err != nil {
+			unverified[i] = endpoint
+			continue
+		}
+		// Other conditions report a member of this cluster that does not answer.
+		rejoined := slices.ContainsFunc(members, func(m etcdclient.Member) bool { return slices.Contains(m.ClientURLs, endpoint) })
 		asked.Go(func() {
-			header, status, err := f.etcd.Status(ctx, endpoint)
-			if u, malformed := url.Parse(endpoint); malformed == nil && err == nil && header.ClusterID != f.cluster && status.Leader != 0 {
+			switch header, status, err := f.etcd.Status(ctx, endpoint); {
+			case err == nil && header.ClusterID != f.cluster && status.Leader != 0:
 				serving[i] = u.Hostname()
+			case err != nil && !rejoined:
+				if presented, _ := etcdclient.Meet(ctx, u.Host, tls.Certificate{}); presented != nil {
+					unverified[i] = u.Hostname()
+				}
 			}
 		})
 	}
 	asked.Wait()
-	if serving = slices.DeleteFunc(serving, func(host string) bool { return host == "" }); len(serving) == 0 {
+	return about(reason.FormerClusterServes, serving), about(reason.FormerHostUnverified, unverified)
+}
+
+// about returns one line for the hosts that are not empty, if there are any.
+func about(why reason.Reason, hosts []string) []pass.Line {
+	if hosts = slices.DeleteFunc(hosts, func(host string) bool { return host == "" }); len(hosts) == 0 {
 		return nil
 	}
-	return pass.Say(reason.Finding{Reason: reason.FormerClusterServes, Subject: strings.Join(serving, ", ")})
+	return pass.Say(reason.Finding{Reason: why, Subject: strings.Join(hosts, ", ")})
 }
