@@ -46,6 +46,16 @@ type record struct {
 	Revision int64     `json:"revision"`
 	// Nodes are the lost ones.
 	Nodes map[string]types.UID `json:"nodes"`
+	// First are the addresses of all hosts that the directory was ever written for.
+	First []string `json:"first,omitempty"`
+}
+
+func readRecord(directory string) (r record, err error) {
+	text, err := os.ReadFile(filepath.Join(directory, recordFile))
+	if err == nil {
+		err = json.Unmarshal(text, &r)
+	}
+	return r, err
 }
 
 // CheckDirectory refuses a directory with other files than those of a rebuild.
@@ -81,16 +91,27 @@ func (p *Parts) Write(directory string, addresses []net.IP, now time.Time) (lost
 	if isBelow(p.backup.Directory, directory) {
 		return nil, fmt.Errorf("the backup is in %s, whose files would be replaced: name another directory", directory)
 	}
-	var endpoints []string
+	// A host that was prepared earlier may have been restored, so it counts as an old one. A new directory has no record.
+	earlier, _ := readRecord(directory)
+	hosts := slices.Clone(earlier.First)
 	for _, m := range p.contents.Members {
 		for _, peer := range m.PeerURLs {
 			if u, err := url.Parse(peer); err == nil {
-				endpoints = append(endpoints, "https://"+net.JoinHostPort(u.Hostname(), "2379"))
-				if !addresses[0].Equal(net.ParseIP(u.Hostname())) {
-					lost = append(lost, keyspace.Printable(u.Hostname()))
-				}
+				hosts = append(hosts, u.Hostname())
 			}
 		}
+	}
+	slices.Sort(hosts)
+	var endpoints []string
+	for _, host := range slices.Compact(hosts) {
+		endpoints = append(endpoints, "https://"+net.JoinHostPort(host, "2379"))
+		if !addresses[0].Equal(net.ParseIP(host)) {
+			lost = append(lost, keyspace.Printable(host))
+		}
+	}
+	first := earlier.First
+	if !slices.Contains(first, addresses[0].String()) {
+		first = append(first, addresses[0].String())
 	}
 	archive, err := p.archive(endpoints, addresses, now)
 	if err != nil {
@@ -108,7 +129,7 @@ func (p *Parts) Write(directory string, addresses []net.IP, now time.Time) (lost
 		files["kubeconfig"] = p.kubeconfig
 	}
 	// The record comes first, so that a directory which is half written is known as ours.
-	err = errors.Join(write(directory, recordFile, bytes.NewReader(asJSON(record{now.UTC(), p.contents.Revision, p.nodes}))),
+	err = errors.Join(write(directory, recordFile, bytes.NewReader(asJSON(record{now.UTC(), p.contents.Revision, p.nodes, first}))),
 		os.RemoveAll(filepath.Join(directory, "host")), os.RemoveAll(filepath.Join(directory, "ignition")))
 	if err != nil {
 		return nil, err
@@ -122,7 +143,6 @@ func (p *Parts) Write(directory string, addresses []net.IP, now time.Time) (lost
 	for name, content := range files {
 		err = errors.Join(err, write(directory, name, bytes.NewReader(content)))
 	}
-	slices.Sort(lost)
 	return lost, err
 }
 

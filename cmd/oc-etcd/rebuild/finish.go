@@ -3,17 +3,10 @@ package rebuild
 import (
 	"cmp"
 	"context"
-	"crypto/x509"
-	"encoding/json"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"io"
-	"maps"
-	"os"
-	"path/filepath"
 	"slices"
-	"strconv"
 	"time"
 
 	machinev1 "github.com/openshift/api/machine/v1beta1"
@@ -31,14 +24,14 @@ import (
 	coordinationv1client "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 )
 
 const (
 	pause, requestTimeout = 2 * time.Second, 15 * time.Second
-	// restoreBump is what a restore adds to the revision at least (rule R17.2).
-	restoreBump  = 1_000_000_000
-	bootstrapper = "system:serviceaccount:" + machineConfigNamespace + ":node-bootstrapper"
-	paused       = "cluster.x-k8s.io/paused"
+	paused                = "cluster.x-k8s.io/paused"
 )
 
 // refusal is an error that does not pass by waiting.
@@ -65,11 +58,7 @@ func Finish(ctx context.Context, config *rest.Config, directory, node string, ou
 	// The others fail for the same configurations.
 	f := &finishing{node: node, out: out, core: core, coordination: coordinationv1client.NewForConfigOrDie(config),
 		certificates: certificatesv1client.NewForConfigOrDie(config), dynamic: dynamic.NewForConfigOrDie(config)}
-	text, err := os.ReadFile(filepath.Join(directory, recordFile))
-	if err == nil {
-		err = json.Unmarshal(text, &f.record)
-	}
-	if err != nil {
+	if f.record, err = readRecord(directory); err != nil {
 		return fmt.Errorf("name the directory that `oc etcd rebuild` wrote: %w", err)
 	}
 	for said := ""; ; {
@@ -90,12 +79,19 @@ func Finish(ctx context.Context, config *rest.Config, directory, node string, ou
 }
 
 func (f *finishing) try(ctx context.Context) error {
-	lost, err := f.lostNodes(ctx)
+	seen, err := f.observe(ctx)
 	if err != nil {
 		return err
 	}
+	d := restore.Finish(seen.Rebuild)
+	if len(d.Refusal) > 0 {
+		return refusal{fmt.Errorf("nothing was changed: %w", asError(d.Refusal))}
+	}
+	if len(d.Wait) > 0 {
+		return asError(d.Wait)
+	}
 	// The controllers that would act on the lost hosts need a Node to run on, so that comes last.
-	if len(lost) > 0 {
+	if len(d.Delete) > 0 {
 		if err := f.pauseHealthChecks(ctx); err != nil {
 			return err
 		}
@@ -103,15 +99,24 @@ func (f *finishing) try(ctx context.Context) error {
 	if err := f.redeploy(ctx); err != nil {
 		return err
 	}
-	for _, name := range lost {
-		only := metav1.DeleteOptions{Preconditions: metav1.NewUIDPreconditions(string(f.Nodes[name]))}
-		if err := f.core.Nodes().Delete(ctx, name, only); err != nil {
+	for _, name := range d.Delete {
+		// A Node that has changed since is judged again.
+		node := seen.nodes[name]
+		unchanged := metav1.Preconditions{UID: &node.UID, ResourceVersion: &node.ResourceVersion}
+		if err := f.core.Nodes().Delete(ctx, name, metav1.DeleteOptions{Preconditions: &unchanged}); err != nil {
 			return err
 		}
 		fmt.Fprintf(f.out, "Node %s was deleted.\n", name)
 	}
-	if err := f.approve(ctx); err != nil {
-		return err
+	for _, name := range d.Approve {
+		r := seen.requests[name]
+		r.Status.Conditions = []certificatesv1.CertificateSigningRequestCondition{
+			{Type: certificatesv1.CertificateApproved, Status: corev1.ConditionTrue, Reason: "EtcdRebuild", Message: "approved by oc etcd rebuild"},
+		}
+		if _, err := f.certificates.CertificateSigningRequests().UpdateApproval(ctx, name, r, metav1.UpdateOptions{}); err != nil {
+			return err
+		}
+		fmt.Fprintf(f.out, "Certificate request %s of %s was approved.\n", name, f.node)
 	}
 	node, err := f.core.Nodes().Get(ctx, f.node, metav1.GetOptions{})
 	if err != nil && !apierrors.IsNotFound(err) {
@@ -126,38 +131,11 @@ func (f *finishing) try(ctx context.Context) error {
 	return nil
 }
 
-// sinceBackup reports whether an object was written after the backup.
-func (f *finishing) sinceBackup(resourceVersion string, by int64) bool {
-	revision, _ := strconv.ParseInt(resourceVersion, 10, 64)
-	return revision > f.Revision+by
-}
-
-// lostNodes returns those that are left to delete. The first host may have taken the name of one, and keeps its Node.
-func (f *finishing) lostNodes(ctx context.Context) (lost []string, err error) {
-	leases, err := f.coordination.Leases(corev1.NamespaceNodeLease).List(ctx, metav1.ListOptions{})
-	if err != nil {
-		return nil, err
+func asError(why []reason.Finding) (err error) {
+	for _, f := range why {
+		err = errors.Join(err, fmt.Errorf("%s; %s", f.Message(), f.Unblock()))
 	}
-	if !f.sinceBackup(leases.ResourceVersion, restoreBump-1) {
-		return nil, refusal{errors.New("nothing was changed: this cluster was not restored from that backup; check --kubeconfig")}
-	}
-	for _, name := range slices.Sorted(maps.Keys(f.Nodes)) {
-		node, err := f.core.Nodes().Get(ctx, name, metav1.GetOptions{})
-		if err != nil && !apierrors.IsNotFound(err) {
-			return nil, err
-		}
-		if err != nil || name == f.node || node.UID != f.Nodes[name] {
-			continue
-		}
-		for _, lease := range leases.Items {
-			if lease.Name == name && f.sinceBackup(lease.ResourceVersion, 0) {
-				return nil, refusal{fmt.Errorf("nothing was changed: the kubelet of %s has run since the backup; "+
-					"if that is a lost host, switch it off for good, and run `oc delete node %[1]s`", name)}
-			}
-		}
-		lost = append(lost, name)
-	}
-	return lost, nil
+	return err
 }
 
 // pauseHealthChecks keeps the Machines of the lost hosts. Deleting one can wipe a bare-metal host that was reused.
@@ -211,38 +189,4 @@ func unlessAbsent(err error) error {
 		return nil
 	}
 	return err
-}
-
-// approve lets the kubelet of the first host have its two certificates.
-func (f *finishing) approve(ctx context.Context) error {
-	requests := f.certificates.CertificateSigningRequests()
-	all, err := requests.List(ctx, metav1.ListOptions{})
-	if err != nil {
-		return err
-	}
-	for _, r := range all.Items {
-		if len(r.Status.Conditions) > 0 || !f.sinceBackup(r.ResourceVersion, 0) || !isOfKubelet(r.Spec, "system:node:"+f.node) {
-			continue
-		}
-		r.Status.Conditions = []certificatesv1.CertificateSigningRequestCondition{
-			{Type: certificatesv1.CertificateApproved, Status: corev1.ConditionTrue, Reason: "EtcdRebuild", Message: "approved by oc etcd rebuild"},
-		}
-		if _, err := requests.UpdateApproval(ctx, r.Name, &r, metav1.UpdateOptions{}); err != nil {
-			return err
-		}
-		fmt.Fprintf(f.out, "Certificate request %s of %s was approved.\n", r.Name, f.node)
-	}
-	return nil
-}
-
-// isOfKubelet: the signers refuse a request with other groups or usages than those of a kubelet.
-func isOfKubelet(spec certificatesv1.CertificateSigningRequestSpec, user string) bool {
-	block, _ := pem.Decode(spec.Request)
-	if block == nil {
-		return false
-	}
-	request, err := x509.ParseCertificateRequest(block.Bytes)
-	return err == nil && request.Subject.CommonName == user &&
-		(spec.SignerName == certificatesv1.KubeAPIServerClientKubeletSignerName && spec.Username == bootstrapper ||
-			spec.SignerName == certificatesv1.KubeletServingSignerName && spec.Username == user)
 }

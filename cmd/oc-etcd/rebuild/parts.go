@@ -36,7 +36,8 @@ var (
 	revisionFile = regexp.MustCompile(`(?:^|/)` + resources + `/(([a-z-]+)-pod-[0-9]+)/(.+)$`)
 	revisioned   = regexp.MustCompile(`-[1-9][0-9]*$`)
 
-	operator = keyspace.Key{Type: "deployments", Namespace: "openshift-etcd-operator", Name: "etcd-operator"}
+	operator     = keyspace.Key{Type: "deployments", Namespace: "openshift-etcd-operator", Name: "etcd-operator"}
+	etcdResource = keyspace.Key{Type: "etcds.operator.openshift.io", Name: "cluster"}
 )
 
 // Parts are what a new host needs of a backup.
@@ -124,7 +125,7 @@ func (p *Parts) file(pod, name string) []byte { return p.files[path.Join(p.revis
 
 func wanted(k keyspace.Key) bool {
 	_, isCertificate := certificateOf(k)
-	return isCertificate || k == operator || k.Type == "nodes" || isSigner(k) || isForIgnition(k)
+	return isCertificate || k == operator || k == etcdResource || k.Type == "nodes" || isSigner(k) || isForIgnition(k)
 }
 
 // certificateOf returns the static pod whose -certs directory may need an object. No backup has that directory. It
@@ -205,6 +206,14 @@ func (p *Parts) take(keys []keyspace.Key, get func(keyspace.Key) (*unstructured.
 	p.kubeconfig = s.data(keyspace.Key{Type: "secrets", Namespace: "openshift-" + apiServer, Name: "node-kubeconfigs"})["lb-ext.kubeconfig"]
 	if p.kubeconfig == nil {
 		p.LacksToo = append(p.LacksToo, "an administrator's kubeconfig")
+	}
+	// The backup's operator runs after the rebuild. One that looks for a split brain always has the condition.
+	conditions, _, _ := unstructured.NestedSlice(s.object(etcdResource), "status", "conditions")
+	if !slices.ContainsFunc(conditions, func(c any) bool {
+		fields, _ := c.(map[string]any)
+		return fields["type"] == "EtcdFormerClusterDegraded"
+	}) {
+		p.LacksToo = append(p.LacksToo, "an operator that notices if the old hosts start again")
 	}
 	for _, k := range keys {
 		if k.Type != "nodes" {

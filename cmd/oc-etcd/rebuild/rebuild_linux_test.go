@@ -94,6 +94,7 @@ func newCluster(t *testing.T) cluster {
 		mco + "machineconfigs/rendered-master-1":                         `"spec":{}`,
 		mco + "controllerconfigs/machine-config-controller":              `"spec":{}`,
 		"config.openshift.io/infrastructures/cluster":                    `"status":{"apiServerInternalURI":"https://api-int.example.test:6443"}`,
+		"operator.openshift.io/etcds/cluster":                            `"status":{"conditions":[{"type":"EtcdFormerClusterDegraded"}]}`,
 		"secrets/openshift-config/pull-secret":                           data(map[string][]byte{".dockerconfigjson": []byte("{}")}),
 		"daemonsets/" + machineConfigNamespace + "/" + configServer.Name: workload,
 		"secrets/" + machineConfigNamespace + "/" + configServerTLS.Name: data(pairFor(t, 90)),
@@ -181,6 +182,20 @@ func TestTheInstallerTakesWhatIsWritten(t *testing.T) {
 	}
 }
 
+// Whoever runs the command for each new host would get a cluster on each. The restore refuses while a lost host answers.
+func TestAHostThatWasPreparedBeforeCountsAsLost(t *testing.T) {
+	parts, directory := newCluster(t).read(t), t.TempDir()
+	for _, step := range [][2]string{
+		{"192.0.2.8", "192.0.2.1 2001:db8::2"},
+		{"192.0.2.8", "192.0.2.1 2001:db8::2"},
+		{"192.0.2.9", "192.0.2.1 192.0.2.8 2001:db8::2"},
+	} {
+		if lost, err := parts.Write(directory, []net.IP{net.ParseIP(step[0])}, now); err != nil || strings.Join(lost, " ") != step[1] {
+			t.Errorf("for %s, lost are %v: %v", step[0], lost, err)
+		}
+	}
+}
+
 func TestWhatABackupLacksIsNamed(t *testing.T) {
 	for _, c := range []struct {
 		without, says string
@@ -194,6 +209,7 @@ func TestWhatABackupLacksIsNamed(t *testing.T) {
 		{"kube-scheduler-pod-2/kube-scheduler-pod.yaml", "the files of kube-scheduler", false},
 		{mco + "machineconfigs/rendered-master-1", "/rendered-master-1)", false},
 		{apiSecrets + "node-kubeconfigs", "an administrator's kubeconfig", false},
+		{"operator.openshift.io/etcds/cluster", "an operator that notices if the old hosts start again", false},
 	} {
 		cluster := newCluster(t)
 		delete(cluster.files, c.without)

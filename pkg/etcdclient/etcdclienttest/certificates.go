@@ -63,6 +63,16 @@ func (a *Authority) PEM() []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: a.certificate.Raw})
 }
 
+// Signer returns the authority's certificate and its key.
+func (a *Authority) Signer(t testing.TB) Pair {
+	t.Helper()
+	key, err := x509.MarshalPKCS8PrivateKey(a.key)
+	if err != nil {
+		t.Fatalf("encode the authority's key: %v", err)
+	}
+	return Pair{Certificate: a.PEM(), Key: pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})}
+}
+
 // Issue makes a certificate that a client and a server on the given addresses can use.
 func (a *Authority) Issue(t testing.TB, name string, addresses ...net.IP) Pair {
 	t.Helper()

@@ -10,8 +10,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 )
 
-// firstRelease made the oldest backups that must still restore.
-const firstRelease = "75dd7b18"
+// firstRelease made the oldest backups that must still restore, and previousRelease the first off-site copies.
+const firstRelease, previousRelease = "75dd7b18", "7cec858d"
 
 // memberOf builds the etcd-member of a commit.
 func memberOf(t *testing.T, commit string) string {

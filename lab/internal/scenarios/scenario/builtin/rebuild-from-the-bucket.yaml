@@ -101,6 +101,7 @@ steps:
         oc etcd rebuild --address $$IP --identity key.txt --settings offsite s3://etcd-backups rebuild >printed
       done
       cat printed
+      if grep 'an operator that notices' printed; then exit 1; fi
       cp -r rebuild/host ../hosts/master-3/root/
     within: 2m
 # Without --lost it refuses, and starts no API server.
@@ -147,9 +148,9 @@ steps:
 # A lost kubelet seems to be back.
 - run: {command: [kubectl, annotate, --overwrite, lease, master-1, -n, kube-node-lease, renewed=yes], within: 2m}
 - run:
-    command: [sh, -c, 'oc-etcd rebuild --finish master-3 laptop/rebuild 2>&1 | grep "oc delete node master-1"']
+    command: [sh, -c, 'oc-etcd rebuild --finish master-3 laptop/rebuild 2>&1 | grep "oc delete lease -n kube-node-lease master-1"']
     within: 2m
-- run: {command: [kubectl, delete, node, master-1, --ignore-not-found], within: 2m}
+- run: {command: [kubectl, delete, lease, -n, kube-node-lease, master-1, --ignore-not-found], within: 2m}
 - run:
     command:
     - bash
