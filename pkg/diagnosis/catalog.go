@@ -23,7 +23,7 @@ var kinds = [][2]string{
 	{"VoterIsLearner", "a listed voter answers as a learner"},
 	{MemberDown, "a voter fails its health check"},
 	{"MembersNotReached", "most voters did not answer etcdctl, but a read proves quorum, and nothing else shows them to be down"},
-	{MemberRestarting, "never: one member is away for up to 30 minutes for a rollout or a node update"},
+	{MemberRestarting, "never: one member is away for up to 30 minutes for a rollout or a node update, or is being defragmented"},
 	{"MemberBehind", "a voter has not applied 5,000 committed entries"},
 	{"LearnerJoining", "never"},
 	{"LearnerStuck", "a learner is older than 30 minutes"},

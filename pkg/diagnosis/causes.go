@@ -19,7 +19,7 @@ const (
 // What a member that stops, that is cut off or that is slow leads to.
 const (
 	slowness = "SlowRequests SlowReads SlowHealthCheck LateHeartbeats FrequentElections LeaderLost Overloaded MemberBehind SnapshotsFail "
-	absence  = "MemberDown QuorumLost NoLeader LearnerStuck "
+	absence  = "MemberDown QuorumLost NoLeader LearnerStuck StoppedFromOutside "
 	stop     = absence + "TooFewMembers CrashLoop Restarted LogWarnings"
 )
 
@@ -31,17 +31,21 @@ var explains = map[string]string{
 	"DatabaseNearlyFull":  "DatabaseFragmented",
 	"CertificateExpired":  "CertificateRejected ClientCertificateRejected",
 	"CertificateRejected": absence + slowness + "PeerUnreachable PeerNetwork",
+	"TLSMismatch":         absence + slowness + "PeerUnreachable PeerNetwork",
+	"StrayPeer":           absence + "PeerUnreachable PeerNetwork",
+	"NodePressure":        slowness + "OOMKilled",
 	"NameNotResolved":     absence + slowness + "PeerUnreachable PeerNetwork",
 	"VersionMismatch":     stop,
 	"AddressMoved":        stop + " AddressNotLocal CertificateRejected PeerUnreachable PeerLinkBroken",
 	"KubeletCertificates": "NodeNotReady",
 	"ContainerWaiting":    absence,
+	"CrashLoop":           "LearnerStuck",
 	"OOMKilled":           absence + slowness,
-	"DiskFull":            stop + " NodePressure",
+	"DiskFull":            stop,
 	"DiskFault":           stop + " SlowDisk",
 	"PeerLinkBroken":      absence + slowness + "PeerNetwork",
 	peerUnreachable:       absence + slowness + "PeerNetwork",
-	slowDisk:              absence + slowness + "PeerNetwork SlowCompaction StoppedFromOutside",
+	slowDisk:              absence + slowness + "PeerNetwork SlowCompaction",
 	peerNetwork:           slowness + "NoLeader LearnerStuck",
 	"LargeReads":          slowness + "OOMKilled",
 	"SlowCompaction":      "SlowRequests SlowHealthCheck",
@@ -53,7 +57,7 @@ var explains = map[string]string{
 
 // ofOneMember are the findings that follow only from a cause on the same member.
 const ofOneMember = "MemberDown QuorumLost LearnerStuck CrashLoop Restarted LogWarnings MemberBehind OOMKilled NodeNotReady NodePressure " +
-	"AddressNotLocal CertificateRejected PeerUnreachable PeerLinkBroken PeerNetwork SlowDisk SlowCompaction StoppedFromOutside"
+	"AddressNotLocal CertificateRejected PeerUnreachable PeerLinkBroken PeerNetwork SlowDisk SlowCompaction StoppedFromOutside DiskFull"
 
 // standsFor says which finding an alert or a condition reports, by how its name begins.
 var standsFor = map[string]string{
@@ -62,8 +66,10 @@ var standsFor = map[string]string{
 	"FrequentElections":  "etcdHighNumberOfLeaderChanges",
 	MemberDown:           "etcdMembersDown etcdInsufficientMembers etcdNoLeader TargetDown KubePodCrashLooping KubePodNotReady PodDisruptionBudget",
 	peerNetwork:          "etcdMemberCommunicationSlow NodeNetwork",
-	"DatabaseNearlyFull": "etcdDatabaseQuotaLowSpace etcdBackendQuotaLowSpace",
-	"DiskFull":           "NodeFilesystemAlmostOutOf",
+	"DatabaseNearlyFull": "etcdDatabaseQuotaLowSpace etcdBackendQuotaLowSpace etcdExcessiveDatabaseGrowth",
+	"DatabaseFragmented": "etcdDatabaseHighFragmentation",
+	"DiskFull":           "NodeFilesystemAlmostOutOf DiskPressure",
+	"NodePressure":       "HighOverallControlPlane ExtremelyHighIndividualControlPlane NodeCPU NodeMemory NodeSystemSaturation",
 	"ClockDrift":         "NodeClock",
 	"NodeNotReady":       "KubeNodeNotReady KubeNodeUnreachable",
 }
@@ -91,6 +97,11 @@ func (c *cluster) follows(f, cause *Finding) bool {
 		return e != nil && e.severity != Info && e.code() == cause.Code
 	})
 	repeats := f.Subject != "" && cause.Subject == "" && cause.Code == topic
+	if among("MemberDown NodeNotReady", cause.Code) && slices.ContainsFunc(c.badConditions(), func(k condition) bool {
+		return k.subject() == f.Subject && k.followsRestart()
+	}) {
+		return true
+	}
 	if !repeats && !among(leadsTo, topic) && !(exits && among(stop, topic)) {
 		return false
 	}
@@ -125,6 +136,8 @@ func (c *cluster) causesFirst(all []Finding) []Finding {
 			if f := all[i]; causes[&all[i]] == cause {
 				if cause != nil {
 					f.CausedBy, f.Remedy = cause.Code, f.remedyBelow(cause)
+				} else if f.Severity != Info && among("SlowRequests LateHeartbeats", f.Code) {
+					f.Message += ", usually because of a slow disk or an overloaded host"
 				}
 				trees = append(trees, append([]Finding{f}, below(&all[i])...))
 			}
@@ -150,6 +163,8 @@ func (f *Finding) remedyBelow(cause *Finding) string {
 }
 
 func rank(s Severity) int { return slices.Index(severities, s) }
+
+func graver(a, b Severity) Severity { return severities[min(rank(a), rank(b))] }
 
 // worst returns the first of the most severe findings.
 func worst(all []Finding) Finding {

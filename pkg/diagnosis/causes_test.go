@@ -88,6 +88,9 @@ func TestTheFirstLineIsTheCause(t *testing.T) {
 		{"lost messages", []edit{warns(0, "sending buffer is full", b, 20, minute, 0), logged(SlowApply, 9, 0, 2*second)}, AtRisk, "PeerNetwork >SlowRequests", ""},
 		{"a certificate", []edit{says(2, "timeout"), warns(0, "prober detected unhealthy status: x509: certificate has expired", c, 9, minute, 0),
 			cert("etcd-peer-m2", -day)}, AtRisk, "CertificateExpired >CertificateRejected >MemberDown", "do not drain"},
+		{"a certificate between two that work", []edit{warns(1, "prober detected unhealthy status: x509: unknown authority", c, 9, 5*second, 0)},
+			AtRisk, "CertificateRejected", "remove m0, which etcd cannot spare"},
+		{"a long error", []edit{dies(2, "panic: "+strings.Repeat("because ", 60)+"of this")}, AtRisk, "Crashed >MemberDown >CrashLoop", `of this"`},
 		{"a lost leader", []edit{logged(LeaderLost, 9, 0, 0)}, AtRisk, "LeaderLost", "m1"},
 		{"one for each election", []edit{logged(LeaderLost, 4, 0, 0), logged(Election, 4, 0, 0)}, Healthy, "", ""},
 
@@ -102,11 +105,20 @@ func TestTheFirstLineIsTheCause(t *testing.T) {
 			e.Pods[2].Status.InitContainerStatuses[0].LastTerminationState.Terminated = &corev1.ContainerStateTerminated{Message: "a\nwrong node IP\n"}
 		}}, AtRisk, "Crashed >MemberDown >CrashLoop", `"wrong node IP"`},
 		{"any waiting reason", []edit{installing, down(1, 5*minute), waits(1, "NewReason")}, AtRisk, "ContainerWaiting >MemberDown", "NewReason: its message"},
+		{"one behind a crash loop", []edit{waits(1, "CrashLoopBackOff"), func(e *world) {
+			e.Pods[1].Status.ContainerStatuses[0].State.Waiting = &corev1.ContainerStateWaiting{Reason: "ErrImagePull"}
+		}}, AtRisk, "ContainerWaiting CrashLoop", "pull the image"},
 		{"a pod that starts", []edit{installing, down(1, 5*minute), waits(1, "PodInitializing")}, Healthy, "", ""},
 		{"an unknown error", []edit{noted(1, Line{Level: LevelError, Text: "who knows"}, 30, minute, 0)}, AtRisk, "LogWarnings", "30 lines"},
 		{"an unknown warning", []edit{warns(1, "who knows", 0, 30, minute, 0)}, Healthy, "", `keeps logging "who knows"`},
 
 		{"client ports", []edit{unreached(1), unreached(2)}, AtRisk, "MembersNotReached", "quorum holds"},
+		{"one client port", []edit{unreached(1)}, AtRisk, "MemberDown", "TCP port 2379"},
+		{"a host that has just died", []edit{unreached(1), warns(0, "peer became inactive", b, 1, 0, 0)}, AtRisk, "MemberDown", "m1 is down"},
+		{"what the operator says of a member that is down", []edit{down(1, day), notReady(1, day), reports("EtcdMembersDegraded", "True", day)},
+			AtRisk, "MemberDown >EtcdCondition NodeNotReady", "`ssh core@m1 sudo journalctl"},
+		{"a learner that keeps crashing", []edit{learner, down(3, day), crashes(3), noted(3, Line{Kind: Restart}, 1, 0, minute),
+			func(e *world) { e.Health = e.Health[:3] }}, AtRisk, "CrashLoop >LearnerStuck", ""},
 		{"a voter that is a learner", []edit{says(2, "etcdserver: rpc not supported for learner")}, AtRisk, "VoterIsLearner", ""},
 		{"an old learner", []edit{learner, created(day, 3*time.Hour)}, AtRisk, "LearnerStuck", "waiting for its promotion"},
 		{"one that never started", []edit{func(e *world) { e.Members[2].Name, e.Members[2].ClientURLs = "", nil }}, AtRisk, "MemberDown", "added as a voter"},
@@ -120,6 +132,13 @@ func TestTheFirstLineIsTheCause(t *testing.T) {
 		{"one clock", []edit{drifts(0, c, 9, 0), drifts(1, c, 9, 0)}, AtRisk, "ClockDrift", "the clock of m2 is off"},
 		{"a clock that has settled", []edit{drifts(0, c, 9, 10*minute)}, Healthy, "", ""},
 		{"an outage that is over", []edit{logged(Election, 8, 40*minute, 0), logged(SlowApply, 8, 40*minute, 9*second)}, Healthy, "", ""},
+		{"a short one, a while ago", []edit{logged(Election, 8, 15*minute, 0)}, Healthy, "", ""},
+		{"elections that pause", []edit{logged(Election, 30, 15*minute, 0)}, AtRisk, "FrequentElections", ""},
+		{"a defragmentation during the gather", []edit{unreached(1), noted(1, Line{Kind: Defragmentation}, 1, 0, 9*second), func(e *world) {
+			e.Health[1].Took, e.Pods[1].Status.ContainerStatuses[0].State.Running = 5*second, &corev1.ContainerStateRunning{}
+		}}, Healthy, "", "it is being defragmented"},
+		{"hosts without CPU", []edit{logged(SlowApply, 9, 0, 2*second), fires(Alert{Name: "HighOverallControlPlaneCPU", Severity: "warning", OfHost: true})},
+			AtRisk, "AlertFiring >SlowRequests", ""},
 		{"a long reboot", []edit{updating(1), down(1, 20*minute), reports("NodeControllerDegraded", "True", 20*minute),
 			fires(Alert{Name: "etcdMembersDown", Severity: "critical"})}, Healthy, "", ""},
 		{"another fault beside it", []edit{updating(1), down(1, 20*minute), reports("OtherDegraded", "True", 20*minute)}, AtRisk, "EtcdCondition", `: "its message"`},
@@ -133,6 +152,12 @@ func TestTheFirstLineIsTheCause(t *testing.T) {
 		{"one that does not matter", []edit{fires(Alert{Name: "KubeletTooManyPods", Severity: "warning", Subject: "m1", OfHost: true})}, Healthy, "", ""},
 		{"kubelets", []edit{notReady(1, day), notReady(2, day), func(e *world) { e.PendingCSRs = []CSR{{"file", "csr-1", "m1"}} }},
 			AtRisk, "KubeletCertificates >NodeNotReady NodeNotReady", ""},
+		{"a chain of conditions", []edit{func(e *world) {
+			e.ClusterOperator = &configv1.ClusterOperator{}
+			e.ClusterOperator.Status.Conditions = []configv1.ClusterOperatorStatusCondition{
+				{Type: "Degraded", Status: "True", Message: "StaticPodsDegraded: no pod\nTargetConfigControllerDegraded: no address"},
+			}
+		}}, AtRisk, ClusterOperatorCondition, `True: "TargetConfigControllerDegraded: no address"`},
 		{"only the ClusterOperator", []edit{unread(SourceHealth, SourceStatus), func(e *world) {
 			e.ClusterOperator = &configv1.ClusterOperator{}
 			e.ClusterOperator.Status.Conditions = []configv1.ClusterOperatorStatusCondition{{Type: "Available", Status: "True", Message: "3 members"}}
@@ -148,6 +173,13 @@ func TestTheFirstLineIsTheCause(t *testing.T) {
 		{"logs: nothing", []edit{onlyLogs}, CannotTell, "", ""},
 		{"logs: a crash", []edit{dies(2, noSpace), onlyLogs}, AtRisk, "DiskFull", "`sudo df"},
 		{"logs: an alarm", []edit{warns(0, "failed to apply request: etcdserver: mvcc: database space exceeded", 0, 1, 0, 0), onlyLogs}, Down, "AlarmRaised", ""},
+		{"logs: starts without an exit", []edit{logged(Restart, 5, 0, 0), onlyLogs}, AtRisk, "Restarted", "OOM kills"},
+		{"logs: collected hours apart", []edit{logged(SlowSync, 5, day, second), func(e *world) { e.Logs[1].To = now.Add(-day) }, onlyLogs},
+			AtRisk, "SlowDisk", ""},
+		{"logs: a short one", []edit{logged(SlowApply, 2, 0, second), func(e *world) { e.Logs[1].From = now.Add(-minute) }, onlyLogs},
+			AtRisk, "SlowRequests", "overloaded host"},
+		{"logs: stopped for being cut off", []edit{warns(0, refused, b, 9, 5*second, 0), noted(0, Line{Kind: Stopped}, 2, 5*minute, 0), onlyLogs},
+			AtRisk, "PeerUnreachable >StoppedFromOutside", "etcd probably does not run on member a1"},
 		{"logs: no leader", []edit{warns(0, refused, b, 9, 5*second, 0), warns(0, "a0 is starting a new election", 0, 9, second, 0),
 			warns(1, "a1 is starting a new election", 0, 9, second, 0), onlyLogs}, Down, "PeerUnreachable >QuorumLost >NoLeader", "to member a1"},
 	} {

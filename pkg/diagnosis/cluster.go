@@ -247,15 +247,18 @@ func (c *cluster) podOn(node string) *corev1.Pod {
 	return cmp.Or(facts.Find(c.Pods, func(p corev1.Pod) bool { return p.Labels["app"] == "etcd" && p.Spec.NodeName == node }), &corev1.Pod{})
 }
 
+// etcdOn returns the status of the etcd container on a node, or an empty one.
+func (c *cluster) etcdOn(node string) *corev1.ContainerStatus {
+	return new(facts.First(c.podOn(node).Status.ContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == "etcd" }))
+}
+
 // startedAt returns when etcd last started on a node; zero if that is not recorded.
 func (c *cluster) startedAt(node string) (at time.Time) {
 	if l := c.logOf(node); l != nil {
 		at = Later(l.last(Restart, 0), l.last(Serving, 0))
 	}
-	for _, s := range c.podOn(node).Status.ContainerStatuses {
-		if s.Name == "etcd" && s.State.Running != nil {
-			at = Later(at, s.State.Running.StartedAt.Time)
-		}
+	if running := c.etcdOn(node).State.Running; running != nil {
+		at = Later(at, running.StartedAt.Time)
 	}
 	return at
 }
@@ -334,14 +337,18 @@ func (c *cluster) awaySince(node string) time.Time {
 	if ready := c.notReady(node); ready != nil {
 		return ready.LastTransitionTime.Time
 	}
-	for _, pod := range c.etcdPods() {
-		for _, ready := range pod.Status.Conditions {
-			if pod.Spec.NodeName == node && ready.Type == corev1.PodReady && ready.Status != corev1.ConditionTrue {
-				return ready.LastTransitionTime.Time
-			}
-		}
-	}
-	return time.Time{}
+	return facts.First(c.podOn(node).Status.Conditions, func(k corev1.PodCondition) bool {
+		return k.Type == corev1.PodReady && k.Status != corev1.ConditionTrue
+	}).LastTransitionTime.Time
+}
+
+// defragments reports whether a member was slow to answer, or did not, at about the time of its defragmentation.
+func (c *cluster) defragments(node string) bool {
+	m, at := c.memberOn(node), cmp.Or(c.logOf(node), &Log{}).last(Defragmentation, 0)
+	lately := func(t time.Time) bool { return c.within(c.Took+2*time.Minute, t) }
+	return c.timed && m != nil && m.health != nil && m.health.Took >= time.Second && (m.status == nil || m.status.Leader != 0) &&
+		at.After(c.startedAt(node)) && lately(at) && lately(c.awaySince(node)) && c.notReady(node) == nil &&
+		c.etcdOn(node).State.Running != nil
 }
 
 // plannedWork says why a node's member may be away for a while; empty if there is no such reason, or if it takes too long.
@@ -351,6 +358,9 @@ func (c *cluster) plannedWork(node string) string {
 	}
 	if len(c.voters(fails)) > 1 || c.crashLoops(node) || c.stuckContainer(c.podOn(node)) != nil || !c.within(restartTimeout, c.awaySince(node)) {
 		return ""
+	}
+	if c.defragments(node) {
+		return "it is being defragmented"
 	}
 	n := c.node(node)
 	if n != nil && n.Spec.Unschedulable && (c.Upgrading || n.Annotations["machineconfiguration.openshift.io/state"] == "Working") {

@@ -35,10 +35,23 @@ func (c *cluster) against(m *member, command string) string {
 	return "`oc rsh -n openshift-etcd -c etcdctl etcd-" + argument(m.node) + " " + command + "`"
 }
 
-// onHost is what goes before a command to run it on a node.
+// fill completes a remedy. {host} runs a command on a node, {members} lists the members, and the rest are pages of the manual.
+func (c *cluster) fill(remedy, node string) string {
+	return strings.NewReplacer(
+		"{host}", c.onHost(node), "{members}", c.against(nil, "etcdctl member list -w table"),
+		"{repair}", c.manual("troubleshooting.md#a-member-is-down", replaceMember),
+		"{certificates}", c.manual("certificates.md", "etcd certificates"),
+	).Replace(remedy)
+}
+
+// onHost is what goes before a command to run it on a node. `oc debug` creates a pod, which takes a kubelet that works
+// and an etcd that accepts writes.
 func (c *cluster) onHost(node string) string {
-	if c.HostFiles {
+	switch {
+	case c.HostFiles:
 		return "sudo"
+	case c.notReady(node) != nil || c.lostQuorum() || len(c.Alarms) > 0:
+		return "ssh core@" + argument(node) + " sudo"
 	}
 	return "oc debug node/" + argument(node) + " -- chroot /host"
 }
@@ -47,9 +60,11 @@ func (c *cluster) onHost(node string) string {
 func (c *cluster) logsOf(node, container string) string {
 	switch {
 	case container == "etcd" && c.logOf(node) != nil:
-		return "read the kubelet's log, since etcd's own names no cause: `" + c.onHost(node) + " journalctl -u kubelet -n 200`"
+		return c.fill("read the kubelet's log, since etcd's own names no cause: `{host} journalctl -u kubelet -n 200`", node)
 	case c.HostFiles:
 		return "collect etcd's log from that host too"
+	case c.notReady(node) != nil:
+		return c.fill("read the kubelet's log: `{host} journalctl -u kubelet -n 200`", node)
 	}
 	return "read `oc logs -n openshift-etcd etcd-" + argument(node) + " -c " + argument(container) + "`"
 }

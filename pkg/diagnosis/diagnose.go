@@ -67,7 +67,7 @@ func (c *cluster) verdict(findings []Finding) (Verdict, string) {
 	case worst.Severity != Info:
 		return AtRisk, summary
 	case up == 0:
-		return CannotTell, words("; ", "nothing shows whether the members of etcd answer", c.availability())
+		return CannotTell, words("; ", "nothing shows whether the members of etcd answer", c.availability(), c.lastWarning())
 	case !c.listed:
 		return CannotTell, fmt.Sprintf("%s, but the member list is not known", count(up, "endpoint answers", "endpoints answer"))
 	}
@@ -127,7 +127,7 @@ func (c *cluster) read(s Source) bool {
 
 const (
 	// maxQuote bounds a citation: a condition may quote a whole log. maxInMessage bounds a quotation in a message.
-	maxQuote, maxInMessage = 600, 200
+	maxQuote, maxInMessage = 600, 260
 	maxCitations           = 12
 )
 
@@ -143,8 +143,13 @@ func cut(text string, limit int) string {
 	return string(runes)
 }
 
+// quote keeps both ends of a long text, since a chain of errors ends with its cause.
 func quote(text string) string {
-	return `"` + cut(strings.Join(strings.Fields(text), " "), maxInMessage) + `"`
+	runes := []rune(strings.Join(strings.Fields(text), " "))
+	if len(runes) > maxInMessage {
+		runes = slices.Concat(runes[:maxInMessage/2], []rune(" ... "), runes[len(runes)-maxInMessage/2:])
+	}
+	return `"` + string(runes) + `"`
 }
 
 func distinct(all []string) []string { return slices.Compact(slices.Sorted(slices.Values(all))) }
@@ -156,6 +161,14 @@ func (c *cluster) within(d time.Duration, t time.Time) bool {
 
 // current reports whether something happened while the evidence was collected, or in the hour before.
 func (c *cluster) current(t time.Time) bool { return c.within(recent+c.Took, t) }
+
+// asIfNow moves a time in a log of a host, so that the log ends at c.At. The files of each host are collected by themselves.
+func (c *cluster) asIfNow(l *Log, t time.Time) time.Time {
+	if c.HostFiles {
+		return t.Add(c.At.Sub(l.To))
+	}
+	return t
+}
 
 func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 

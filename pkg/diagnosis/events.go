@@ -25,10 +25,14 @@ type tally struct {
 	today int
 	// outlier says that there are other members' logs, and that each has at most a tenth of the recent events.
 	outlier bool
-	// late is the number of events in the last half hour, and elections that of elections in the last hour.
-	late, elections int
+	// elections is the number of elections in the last hour.
+	elections int
 	// goesOn says that the recent events span more than one round of probes, and reach the end of the log.
 	goesOn bool
+	// over says that the events have subsided, or were one episode that ended a while ago.
+	over bool
+	// dense says that they fill a log that is all there is to go by, and that is too short for a count by the hour.
+	dense bool
 }
 
 // logRules say, for each kind of event, when a member's recent ones are more than a healthy cluster logs.
@@ -43,7 +47,7 @@ var logRules = []struct {
 		}
 		return warnIf(t.recent.Count >= 3 || t.recent.Worst >= 3*time.Second || t.recent.Count > 0 && t.today >= 10)
 	}},
-	{ClockDrift, "ClockDrift", "clock drift against a peer", "check `chronyc tracking` on each control-plane host",
+	{ClockDrift, "ClockDrift", "clock drift against a peer", "check the time service on each control-plane host: `{host} chronyc tracking`",
 		func(_ *cluster, t tally) Severity { return warnIf(t.goesOn) }},
 	{SlowCompaction, "SlowCompaction", "slow compactions", checkDisk,
 		func(_ *cluster, t tally) Severity { return warnIf(t.recent.Worst >= 10*time.Second) }},
@@ -65,6 +69,8 @@ var logRules = []struct {
 		burst := t.recent.Count >= 50 && (t.outlier || t.recent.Worst >= 5*time.Second)
 		return warnIf(t.slow >= 5 || t.recent.Count >= 300 || burst && !c.changing())
 	}},
+	{Restart, "Restarted", "starts of etcd", "etcd's log names no cause. Look for failed probes and OOM kills: `{host} journalctl -n 200`",
+		func(_ *cluster, t tally) Severity { return warnIf(t.recent.Count >= 4) }},
 	{LateHeartbeat, "LateHeartbeats", "late heartbeats", checkDisk,
 		func(_ *cluster, t tally) Severity { return warnIf(t.slow >= 5 || t.recent.Count >= 50) }},
 }
@@ -78,27 +84,32 @@ func warnIf(trouble bool) Severity {
 
 func (c *cluster) tally(l *Log, kind EventKind) tally {
 	var t tally
-	minutes := 0
+	minutes, late := 0, 0
 	for _, b := range l.Buckets() {
-		if b.Kind == Election && c.current(b.Last) {
+		last := c.asIfNow(l, b.Last)
+		if b.Kind == Election && c.current(last) {
 			t.elections += b.Count
 		}
 		if b.Kind != kind {
 			continue
 		}
-		if c.within(recent/2+c.Took, b.Last) {
-			t.late += b.Count
+		if c.within(recent/2+c.Took, last) {
+			late += b.Count
 		}
-		if c.within(recurring, b.Last) {
+		if c.within(recurring, last) {
 			t.today += b.Count
 		}
-		if t.all = t.all.merge(b); c.current(b.Last) {
+		if t.all = t.all.merge(b); c.current(last) {
 			if t.recent, minutes = t.recent.merge(b), minutes+1; b.Worst >= time.Second {
 				t.slow++
 			}
 		}
 	}
-	t.goesOn = t.recent.Last.Sub(t.recent.First) >= probeTime && activity{Bucket: t.recent, minutes: minutes}.reaches(c.end(l))
+	lasted, silence := t.recent.Last.Sub(t.recent.First), c.end(l).Sub(t.recent.Last)
+	t.goesOn = lasted >= probeTime && activity{Bucket: t.recent, minutes: minutes}.reaches(c.end(l))
+	t.over = c.works(l.Member) && (10*late < t.recent.Count || silence > max(lasted, 10*time.Minute))
+	t.dense = c.HostFiles && !c.works(l.Member) && l.To.Sub(l.From) < 5*time.Minute && silence < time.Minute &&
+		(t.recent.Count >= 5 || t.recent.Count >= 2 && t.recent.Worst >= time.Second)
 	return t
 }
 
@@ -118,7 +129,11 @@ func logEvents(c *cluster) []Finding {
 	var found []Finding
 	logs := slices.SortedFunc(slices.Values(c.Logs), func(a, b *Log) int { return cmp.Compare(a.Member, b.Member) })
 	for _, rule := range logRules {
-		f := Finding{Code: rule.code, Severity: Info, Remedy: rule.remedy}
+		if rule.kind == Restart && !c.HostFiles {
+			// The pod's status has the restarts, with their reasons.
+			continue
+		}
+		f := Finding{Code: rule.code, Severity: Info}
 		var troubled []string
 		var all Bucket
 		now, routine := 0, true
@@ -137,12 +152,9 @@ func logEvents(c *cluster) []Finding {
 			f.Evidence = append(f.Evidence, Citation{File: l.File, Text: fmt.Sprintf("%s; %d in the last hour", text, t.recent.Count)})
 			now = max(now, t.recent.Count)
 			// The symptoms of an outage that is over are no risk. A disk that has stalled remains one.
-			over := rule.kind != SlowSync && rule.kind != SlowCompaction && c.works(l.Member) && 10*t.late < t.recent.Count
-			if severity := rule.severity(c, t); severity != Info && !over {
-				troubled = append(troubled, l.Member)
-				if f.Severity != Critical {
-					f.Severity = severity
-				}
+			ofDisk := rule.kind == SlowSync || rule.kind == SlowCompaction
+			if severity := graver(rule.severity(c, t), warnIf(t.dense)); severity != Info && (!t.over || ofDisk) {
+				troubled, f.Severity = append(troubled, l.Member), graver(f.Severity, severity)
 			}
 		}
 		switch {
@@ -151,7 +163,7 @@ func logEvents(c *cluster) []Finding {
 			continue
 		case len(troubled) > 0:
 			f.Members, f.Message = troubled, fmt.Sprintf("%s on %s: up to %d for each member in the last hour", rule.what, and(troubled), now)
-			if len(troubled) == 1 {
+			if f.Remedy = c.fill(rule.remedy, troubled[0]); len(troubled) == 1 {
 				f.Message = fmt.Sprintf("%s on %s: %d in the last hour", rule.what, troubled[0], now)
 			}
 			if rule.kind == ClockDrift {
@@ -171,7 +183,7 @@ func logEvents(c *cluster) []Finding {
 func (c *cluster) blameClock(f *Finding, drift time.Duration) {
 	all := slices.DeleteFunc(c.lately(ClockDrift), func(t trouble) bool { return t.peer == "" || !t.reaches(c.end(t.log)) })
 	if odd := oddOneOut(all); odd != "" {
-		f.Members, f.Remedy = []string{odd}, "check the time service: `"+c.onHost(odd)+" chronyc tracking`"
+		f.Members, f.Remedy = []string{odd}, c.fill("check the time service: `{host} chronyc tracking`", odd)
 		f.Message = fmt.Sprintf("the clock of %s is off by up to %s: all clock drift is between it and its peers", odd, drift.Round(time.Millisecond))
 	} else if len(all) > 0 {
 		where, _ := whereabouts(all)
@@ -186,25 +198,24 @@ func (c *cluster) timelines() []Timeline {
 		all = append(all, Timeline{Member: l.Member, From: l.From, To: l.To, Events: l.Buckets()})
 	}
 	for _, pod := range c.etcdPods() {
-		for _, s := range pod.Status.ContainerStatuses {
-			_, at := lastExit(&s)
-			if s.Name != "etcd" || s.RestartCount == 0 || at.IsZero() {
-				continue
-			}
-			at = at.UTC()
-			i := slices.IndexFunc(all, func(t Timeline) bool { return t.Member == pod.Spec.NodeName })
-			if i < 0 {
-				i, all = len(all), append(all, Timeline{Member: pod.Spec.NodeName, From: at, To: Later(at, c.At)})
-			}
-			t := &all[i]
-			if slices.ContainsFunc(t.Events, func(b Bucket) bool { return b.Kind == Restart && !b.Last.Before(at.Add(-time.Minute)) }) {
-				continue
-			}
-			t.Events = append(t.Events, Bucket{Kind: Restart, First: at, Last: at, Count: 1})
-			slices.SortStableFunc(t.Events, func(a, b Bucket) int { return a.First.Compare(b.First) })
-			if t.To = Later(t.To, at); at.Before(t.From) {
-				t.From = at
-			}
+		s := c.etcdOn(pod.Spec.NodeName)
+		_, at := lastExit(s)
+		if s.RestartCount == 0 || at.IsZero() {
+			continue
+		}
+		at = at.UTC()
+		i := slices.IndexFunc(all, func(t Timeline) bool { return t.Member == pod.Spec.NodeName })
+		if i < 0 {
+			i, all = len(all), append(all, Timeline{Member: pod.Spec.NodeName, From: at, To: Later(at, c.At)})
+		}
+		t := &all[i]
+		if slices.ContainsFunc(t.Events, func(b Bucket) bool { return b.Kind == Restart && !b.Last.Before(at.Add(-time.Minute)) }) {
+			continue
+		}
+		t.Events = append(t.Events, Bucket{Kind: Restart, First: at, Last: at, Count: 1})
+		slices.SortStableFunc(t.Events, func(a, b Bucket) int { return a.First.Compare(b.First) })
+		if t.To = Later(t.To, at); at.Before(t.From) {
+			t.From = at
 		}
 	}
 	slices.SortFunc(all, func(a, b Timeline) int { return cmp.Compare(a.Member, b.Member) })

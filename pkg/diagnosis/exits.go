@@ -27,7 +27,7 @@ func (c *cluster) exitOf(node string) *exit {
 }
 
 // fatalIn returns the line that says best why etcd last exited. A panic is logged twice, and once with its error.
-func fatalIn(l *Log) *message {
+func (c *cluster) fatalIn(l *Log) *message {
 	var best *message
 	score := func(m *message) int {
 		if signOf(m.Text).code != "" {
@@ -37,9 +37,10 @@ func fatalIn(l *Log) *message {
 	}
 	var last time.Time
 	for _, m := range l.newestFirst() {
-		// For these two faults etcd exits after a mere warning.
+		// For some faults etcd exits after a mere warning, and the journal shows no level.
 		s := signOf(m.Text)
-		fatal := m.Level == LevelFatal || m.Kind == "" && (s.code == "MemberRemoved" || s.code == "BadSetting" && l.To.Sub(m.At) < time.Second)
+		isLast := s.code != "" && s.counts == atExit && l.To.Sub(m.At) < time.Second && !c.works(l.Member)
+		fatal := m.Level == LevelFatal || m.Kind == "" && (s.code == "MemberRemoved" || isLast)
 		switch {
 		case best == nil && fatal:
 			best, last = m, m.At
@@ -60,7 +61,7 @@ func (c *cluster) findExits() (all []exit) {
 		}
 	}
 	for _, l := range slices.Concat(c.Logs, c.Terminations) {
-		m := fatalIn(l)
+		m := c.fatalIn(l)
 		stop := facts.First(l.newestFirst(), func(m *message) bool { return m.Kind == Stopped })
 		if m == nil && stop != nil && l.To.Sub(stop.At) < time.Minute && !c.works(l.Member) &&
 			(c.crashLoops(l.Member) || c.HostFiles && activityOf(l.To.Add(-restartTimeout), stop).minutes > 1) {
@@ -131,14 +132,15 @@ func exitReasons(c *cluster) []Finding {
 		same.Members = append(same.Members, e.node)
 		same.Evidence = append(same.Evidence, Citation{File: e.file, Text: e.node + " at " + stamp(e.at) + ": " + cut(e.text, maxQuote)})
 		same.Message = "etcd on " + and(same.Members) + words(" because ", " exits", s.what) + ": " + quote(e.text)
-		same.Remedy = cmp.Or(c.remedyOf(s, e.node), "act on that message, and keep the member's data. See "+
-			c.manual("troubleshooting.md#a-member-is-down", replaceMember))
+		same.Remedy = c.fill(cmp.Or(s.remedy, "act on that message, and keep the member's data. See {repair}"), e.node)
 		switch {
 		case e.severity == Info:
 			same.Message, same.Remedy = "in the past: etcd on "+and(same.Members)+" exited with "+quote(e.text), noActionNow
 		case s.remedy == newData && (c.lostQuorum() || len(c.voters()) == 1 && c.hostsVoter(e.node) || len(same.Members) > 1):
 			same.Remedy = "keep a copy of /var/lib/etcd of every host. Unless the other members have quorum, see " +
 				c.manual("restore.md", "Disaster recovery")
+		case s.remedy == newData && !c.listed:
+			same.Remedy += ". Without such members, see " + c.manual("restore.md", "Disaster recovery")
 		}
 	}
 	return found
@@ -147,19 +149,18 @@ func exitReasons(c *cluster) []Finding {
 // stuckContainer returns a container of a pod that waits for anything but its next restart, or for too long.
 func (c *cluster) stuckContainer(pod *corev1.Pod) *corev1.ContainerStatus {
 	all := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
-	starts := func(s corev1.ContainerStatus) bool {
-		return slices.Contains([]string{"", "ContainerCreating", "PodInitializing"}, s.State.Waiting.Reason)
-	}
-	if s := facts.Find(all, func(s corev1.ContainerStatus) bool { return s.State.Waiting != nil && !starts(s) }); s != nil {
-		if crashLooping(s) {
-			return nil
-		}
+	waiting := slices.DeleteFunc(all, func(s corev1.ContainerStatus) bool { return s.State.Waiting == nil })
+	if s := facts.Find(waiting, func(s corev1.ContainerStatus) bool {
+		return !slices.Contains([]string{"", "ContainerCreating", "PodInitializing", "CrashLoopBackOff"}, s.State.Waiting.Reason)
+	}); s != nil {
 		return s
 	}
-	if c.within(restartTimeout, Later(c.awaySince(pod.Spec.NodeName), pod.CreationTimestamp.Time)) || c.notReady(pod.Spec.NodeName) != nil {
+	node := pod.Spec.NodeName
+	if len(waiting) == 0 || slices.ContainsFunc(waiting, func(s corev1.ContainerStatus) bool { return crashLooping(&s) }) ||
+		c.within(restartTimeout, Later(c.awaySince(node), pod.CreationTimestamp.Time)) || c.notReady(node) != nil {
 		return nil
 	}
-	return facts.Find(all, func(s corev1.ContainerStatus) bool { return s.State.Waiting != nil })
+	return &waiting[0]
 }
 
 func waitingContainers(c *cluster) []Finding {

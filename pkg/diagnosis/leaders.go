@@ -10,7 +10,7 @@ func unlistedMembers(c *cluster) []Finding {
 	}
 	f := Finding{
 		Code: "MemberNotListed", Severity: Warning,
-		Remedy: "delete nothing. Run `etcdctl member list` against each endpoint, and compare the answers",
+		Remedy: c.fill("delete nothing. Run {members}, also against each other endpoint, and compare the answers", ""),
 	}
 	otherLeader := false
 	for i := range c.Statuses {
@@ -82,7 +82,7 @@ func votersThatLearn(c *cluster) []Finding {
 				"so the list is in doubt, and the health of " + m.name + " is not known",
 			Evidence: []Citation{c.cite(source, "%s answers as a learner", m.name), c.cite(SourceMemberList, "%s is a voter", m.name)},
 			Remedy: drainNoOther + ". Ask it again: " + c.against(m, "etcdctl endpoint status -w table") +
-				". If it stays a learner, see " + c.manual("troubleshooting.md#a-member-is-down", replaceMember),
+				c.fill(". If it stays a learner, see {repair}", m.node),
 		})
 	}
 	return found

@@ -45,7 +45,7 @@ func (c *cluster) makeView() {
 	c.reported = slices.Clone(s.Links)
 	for _, t := range c.troubles {
 		from, to := c.memberOn(t.log.Member), c.memberOn(t.peer)
-		if t.code == peerUnreachable && from != nil && to != nil && c.ofLink(t) && !c.reportsLink(t) {
+		if t.breaksLink() && from != nil && to != nil && c.ofLink(t) && !c.reportsLink(t) {
 			s.Links = append(s.Links, facts.Link{From: facts.MemberID(from.ID), To: facts.MemberID(to.ID), Reaches: facts.False})
 		}
 	}

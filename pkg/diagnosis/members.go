@@ -122,7 +122,7 @@ func alarms(c *cluster) []Finding {
 		}
 		for _, l := range c.Logs {
 			for _, m := range l.newestFirst() {
-				if strings.HasPrefix(m.Text, "alarm disarmed") || l.To.Sub(m.At) > 5*time.Minute || !c.current(m.At) {
+				if strings.HasPrefix(m.Text, "alarm disarmed") || l.To.Sub(m.At) > 5*time.Minute || !c.current(c.asIfNow(l, m.At)) {
 					break
 				}
 				note(Citation{File: l.File, Text: stamp(m.At) + ": " + m.Text}, alarmsIn(m.Text)...)
@@ -157,7 +157,7 @@ func (c *cluster) alarm(kind string, owners []uint64, evidence []Citation) Findi
 		f.Message, f.Evidence = words("; ", f.Message, c.mostObjects()), append(f.Evidence, c.citeObjects()...)
 		f.Remedy = c.endNoSpace() + c.caution()
 	default:
-		f.Remedy = c.repairData()
+		f.Remedy = c.repairData() + ". Once the member that differs is out of the cluster, run " + c.against(nil, disarm)
 	}
 	return f
 }
@@ -264,6 +264,13 @@ func (c *cluster) whyDown(m *member) []Citation {
 	return why
 }
 
+// peersMissNothing reports whether a member's pod is ready, and no log has had a line about it in the last minutes.
+func (c *cluster) peersMissNothing(m *member) bool {
+	return observe.PodReady(c.podOn(m.node)).Holds() && c.read(SourceLogs) && !slices.ContainsFunc(c.Logs, func(l *Log) bool {
+		return l.last("", m.ID).After(c.At.Add(-c.Took - 5*time.Minute))
+	})
+}
+
 func membersDown(c *cluster) []Finding {
 	if c.lostQuorum() {
 		return nil
@@ -296,6 +303,9 @@ func membersDown(c *cluster) []Finding {
 			f.Message += ", and its Node is NotReady"
 		} else if c.crashLoops(m.node) {
 			f.Message += ", and its container keeps crashing"
+		} else if c.peersMissNothing(m) {
+			f.Message = "member " + m.name + " did not answer etcdctl, although its pod is ready and its peers log no failure"
+			f.Remedy = drainNoOther + ". Check the network and the firewalls to its TCP port 2379"
 		}
 		if why := c.plannedWork(m.node); why != "" {
 			f.Code, f.Severity, f.Message = MemberRestarting, Info, "member "+m.name+" is away because "+why
@@ -384,7 +394,7 @@ func memberCount(c *cluster) []Finding {
 // old node can get a new member.
 func (c *cluster) learnsSince(m *member) time.Time {
 	pod := c.awaySince(m.node)
-	if m.state != fails {
+	if m.state != fails && !c.crashLoops(m.node) {
 		pod = Later(pod, c.startedAt(m.node))
 	}
 	machine, _ := c.machineOf(m.node)
@@ -408,7 +418,7 @@ func learners(c *cluster) []Finding {
 		if from := c.learnsSince(m); !c.within(restartTimeout, from) {
 			f.Code, f.Severity, f.Message = "LearnerStuck", Warning, "learner "+m.name+" has not answered"+since(from)
 			f.Evidence, f.Remedy = append(f.Evidence, c.whyDown(m)...), c.logsOf(m.node, "etcd")
-			if m.state != fails {
+			if m.state != fails && !c.crashLoops(m.node) {
 				f.Message = "learner " + m.name + " has been waiting for its promotion" + since(from)
 				f.Remedy = "if it is behind, check its disk and its network to the leader. Otherwise " + readOperatorLog
 			}

@@ -23,7 +23,7 @@ func duplicateNames(c *cluster) []Finding {
 		f := Finding{
 			Code: "DuplicateMemberName", Severity: Critical, Members: []string{m.Name},
 			Message: fmt.Sprintf("%d members are named %s", len(same), m.Name),
-			Remedy:  "go by ID, not by name: `etcdctl endpoint status --cluster -w table` shows which of them runs",
+			Remedy:  "go by ID, not by name: " + c.against(nil, "etcdctl endpoint status --cluster -w table") + " shows which of them runs",
 		}
 		for _, o := range same {
 			f.Evidence = append(f.Evidence, c.cite(SourceMemberList, "member %x at %s", o.ID, and(o.PeerURLs)))
@@ -153,6 +153,7 @@ func nodeConditions(c *cluster) []Finding {
 					f.Severity = Info
 				}
 			case slices.Contains(pressures, k.Type) && k.Status == corev1.ConditionTrue:
+				f.Subject = string(k.Type)
 				f.Code, f.Message = "NodePressure", fmt.Sprintf("control-plane Node %s has %s", n.Name, k.Type)
 			default:
 				continue
@@ -208,11 +209,7 @@ func crashLooping(s *corev1.ContainerStatus) bool {
 }
 
 func (c *cluster) crashLoops(node string) bool {
-	return slices.ContainsFunc(c.etcdPods(), func(p *corev1.Pod) bool {
-		return p.Spec.NodeName == node && slices.ContainsFunc(p.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool {
-			return s.Name == "etcd" && crashLooping(&s)
-		})
-	})
+	return crashLooping(c.etcdOn(node))
 }
 
 // lastExit returns how a container last exited, and when; the time is zero if it is not recorded.

@@ -60,12 +60,20 @@ func (k condition) aboutHealth() bool {
 	return strings.HasPrefix(k.kind, "EtcdMembers") || strings.HasPrefix(k.reason, "EtcdMembers_") && !strings.Contains(k.reason, "::")
 }
 
-// controller is the one that a condition of the ClusterOperator is from, if there is one alone.
-func (k condition) controller() string {
+// subject is the controller that a condition of the ClusterOperator is from, if there is one alone, or else its type.
+func (k condition) subject() string {
 	if name, _, joined := strings.Cut(k.reason, "_"); joined && k.source == SourceClusterOperator && !strings.Contains(k.reason, "::") {
 		return name
 	}
-	return ""
+	return k.kind
+}
+
+// downstream matches the lines in the ClusterOperator's message of controllers that fail whenever an earlier one does.
+var downstream = regexp.MustCompile(`(?m)^(StaticPods|InstallerController|RevisionController|GuardController|DefragController)Degraded: .*\n?`)
+
+// firstCause is the message without those lines, unless that leaves nothing.
+func (k condition) firstCause() string {
+	return cmp.Or(strings.TrimSpace(downstream.ReplaceAllString(k.message, "")), k.message)
 }
 
 // followsRestart reports whether a condition says no more than that a node or its member is away.
@@ -127,12 +135,12 @@ func conditions(c *cluster) []Finding {
 			continue
 		}
 		f := Finding{
-			Code: "EtcdCondition", Subject: cmp.Or(k.controller(), k.kind), Severity: k.severity(),
+			Code: "EtcdCondition", Subject: k.subject(), Severity: k.severity(),
 			Message:  fmt.Sprintf("%s reports %s=%s", k.source, k.kind, k.status),
 			Evidence: []Citation{c.cite(k.source, "%s", words(": ", k.kind+"="+k.status+since(k.since), k.reason, strings.ReplaceAll(k.message, "\n", "; ")))},
 			Remedy:   "act on the message above; for details, " + readOperatorLog,
 		}
-		if why := cmp.Or(k.message, k.reason); why != "" && f.Severity != Info && !outdated {
+		if why := cmp.Or(k.firstCause(), k.reason); why != "" && f.Severity != Info && !outdated {
 			f.Message += ": " + quote(why)
 		}
 		if f.topic() == slowDisk {
@@ -199,7 +207,7 @@ func alerts(c *cluster) []Finding {
 		if a.OfHost && c.node(a.Subject) != nil {
 			f.Members = distinct(append(f.Members, a.Subject))
 		}
-		f.Severity = severities[min(rank(f.Severity), rank(c.severityOf(a)))]
+		f.Severity = graver(f.Severity, c.severityOf(a))
 		f.Message = words(" for ", "the "+words(" ", a.Severity, "alert", a.Name)+" is firing", and(f.Members))
 		if a.Summary != "" {
 			f.Message += ": " + quote(a.Summary)

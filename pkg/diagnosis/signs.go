@@ -21,7 +21,7 @@ const (
 type sign struct {
 	code   string
 	counts counts
-	// what is a clause. In remedy, {host} runs a command on the host, and {repair} names the manual's page.
+	// what is a clause. remedy has the placeholders of fill.
 	what, remedy string
 	// phrases are in lower case and divided by "|". A line has the first sign of which it contains one.
 	phrases string
@@ -40,7 +40,7 @@ var signs = []sign{
 	{"OutOfFiles", once, "file descriptors run out", "find the client that opens the connections: `{host} ss -tn sport = :2379`",
 		"too many open files|file descriptors are used|file descriptor limit"},
 	{"OutOfMemory", atExit, "memory runs out", "check what uses the host's memory: `{host} ps aux --sort=-rss`",
-		"out of memory|cannot allocate memory"},
+		"out of memory|cannot allocate memory|killed process"},
 	{"", never, "", "", "etcdserver: permission denied|auth: permission denied"},
 	{"FileNotAccessible", atExit, "a file is missing or not accessible", "restore the file that it names, or its owner, mode and SELinux label",
 		"permission denied|operation not permitted|.crt: no such file|.key: no such file|.pem: no such file"},
@@ -56,18 +56,19 @@ var signs = []sign{
 	{"HashesDiffer", once, "the members' data differs", "back up every member, and see {repair}",
 		"hash mismatch|mismatched hashes|, peer revision |different hash values|data inconsistency|checkinitialhashkv failed|hashes must match"},
 	{"DataLost", atExit, "its data is missing, or older than what the cluster knows of it", newData,
-		"is out of range [lastindex|already been bootstrapped|state.commit"},
+		"is out of range [lastindex|already been bootstrapped|state.commit|datadir has been destroyed"},
 	{"MemberListDiffers", atExit, "its initial cluster does not match the member list",
-		"compare `etcdctl member list` with its --initial-cluster, which must name the same members and URLs",
+		"compare {members} with its --initial-cluster, which must name the same members and URLs",
 		"member count is unequal|error validating peerurls|couldn't find local name|--initial-cluster has|unmatched member|but missing from --initial-cluster"},
 	{"VersionMismatch", ongoing, "the etcd version does not fit the data or the cluster",
 		"run the version that the other members have: etcd skips no minor version, and goes back only by `etcdctl downgrade`",
 		"invalid downgrade|cannot be downgraded|is not compatible|version incompatib|version compatibility check|illegal v2store|" +
-			"detected disallowed|failed to validate schema|than the maximum cluster version|than the minimal cluster version|unexpected non-metadata legacy"},
+			"detected disallowed|failed to validate schema|than the maximum cluster version|than the minimal cluster version|unexpected non-metadata legacy|" +
+			"storage version is not supported"},
 	{"BadSetting", atExit, "a setting is not valid", "correct the setting that it names",
-		"flag provided but not defined|verify flags|verifying flags|invalid value|conflicting environment variable"},
+		"flag provided but not defined|verify flags|verifying flags|invalid value|conflicting environment variable|unsupported arch"},
 	{"DataDamaged", atExit, "its data is damaged", newData,
-		"crc mismatch|corrupt|backend from snapshot|recover from snapshot|snapshot file|read wal|open wal|repair wal|walpb:|wal: file not found|" +
+		"crc mismatch|is corrupt|corrupted|backend from snapshot|recover from snapshot|snapshot file|read wal|open wal|repair wal|walpb:|wal: file not found|" +
 			"wal: max entry|wal: snapshot|wal: slice|freelist|freepages|already freed|invalid database|checksum error|invalid page|" +
 			"assertion failed|unexpected fault address|sigbus|revision pair|keyindex|unexpected smaller revision|mvccpb.keyvalue|" +
 			"failed to open database|cannot open database|failed to find a bucket|cannot be repaired|cannot find rev|cannot unmarshal event|" +
@@ -78,11 +79,14 @@ var signs = []sign{
 	{"CertificateRejected", ongoing, "a certificate is rejected",
 		"check the dates, the addresses and the CA of the certificates at both ends, and the hosts' clocks: see {certificates}",
 		"x509:|tls: bad certificate|tls: expired|tls: unknown cert|does not match any of dnsnames|private key does not match|" +
-			"failed to find any pem|http response to https"},
+			"failed to find any pem"},
+	{"TLSMismatch", ongoing, "only one end of a peer connection uses TLS",
+		"make the scheme of each member's --listen-peer-urls match its peer URL in {members}",
+		"http response to https|malformed http response|peer endpoint: tls: first record"},
 	{"NameNotResolved", ongoing, "a member's name is not found in DNS", "repair the DNS record, or the host's resolver",
 		"no such host|server misbehaving|failed to resolve|failure in name resolution"},
 	{"StrayPeer", ongoing, "the member list disagrees with who connects",
-		"compare `etcdctl member list` of all members. Stop the etcd that differs from the majority, and see {repair}",
+		"compare {members} with the list of the other members. Stop the etcd that differs from the majority, and see {repair}",
 		"because it was removed|since it was removed|from removed member|from removed peer|failed to find remote peer|failed to find member|" +
 			"to mismatch member|streaming request; id mismatch|streaming request ignored"},
 	{peerUnreachable, ofPeer, "connections to the peer port fail",
@@ -123,10 +127,7 @@ var unknownSign = &sign{}
 // endsEtcd reports whether a sign names a fault of the member itself, as opposed to one that it may log and outlive.
 func (s *sign) endsEtcd() bool { return s.code != "" && s.counts <= once }
 
-func (c *cluster) remedyOf(s *sign, node string) string {
-	return strings.NewReplacer(
-		"{host}", c.onHost(node),
-		"{repair}", c.manual("troubleshooting.md#a-member-is-down", replaceMember),
-		"{certificates}", c.manual("certificates.md", "etcd certificates"),
-	).Replace(s.remedy)
+// breaksLink reports whether a sign, if it is about a peer, means that no connection to that peer succeeds.
+func (s *sign) breaksLink() bool {
+	return among("PeerUnreachable CertificateRejected TLSMismatch NameNotResolved", s.code)
 }

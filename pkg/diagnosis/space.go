@@ -90,15 +90,10 @@ func (c *cluster) databases() []Database {
 
 // quota returns the configured quota of a member that does not report one.
 func (c *cluster) quota(node string) int64 {
-	for _, pod := range c.etcdPods() {
-		for _, container := range pod.Spec.Containers {
-			for _, env := range container.Env {
-				if pod.Spec.NodeName != node || env.Name != "ETCD_QUOTA_BACKEND_BYTES" {
-					continue
-				}
-				if quota, err := strconv.ParseInt(env.Value, 10, 64); err == nil && quota > 0 {
-					return quota
-				}
+	for _, container := range c.podOn(node).Spec.Containers {
+		for _, env := range container.Env {
+			if quota, err := strconv.ParseInt(env.Value, 10, 64); env.Name == "ETCD_QUOTA_BACKEND_BYTES" && err == nil && quota > 0 {
+				return quota
 			}
 		}
 	}

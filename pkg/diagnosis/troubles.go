@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -69,6 +70,12 @@ func (c *cluster) troublesIn(l *Log) []trouble {
 		if t.counts == ofPeer {
 			from = Later(from, c.startedAt(t.peer))
 		}
+		// The leader logs that the data differs, and the repair restarts another member.
+		for _, m := range c.members {
+			if t.code == "HashesDiffer" && c.read(SourceAlarms) && len(c.Alarms) == 0 {
+				from = Later(from, c.startedAt(m.node))
+			}
+		}
 		if t.activity = activityOf(from, groups[t.newest]...); t.Count > 0 && c.goesOn(t, end, works) {
 			found = append(found, t)
 		}
@@ -90,11 +97,12 @@ func (c *cluster) goesOn(t trouble, end time.Time, works bool) bool {
 		return true
 	case !t.reaches(end):
 		return false
-	case t.code == peerUnreachable && t.Last.Sub(t.log.last(PeerActive, t.newest.Peer)) < probeTime:
+	case t.breaksLink() && t.Last.Sub(t.log.last(PeerActive, t.newest.Peer)) < probeTime:
 		return false
 	case !works:
-		return t.Count >= 3 || t.Count == 2 && t.code != ""
-	case t.counts == ofPeer && t.code != peerNetwork:
+		// A working member logs one failed connection, election or slow read now and then, but none of the other signs.
+		return t.Count >= 3 || t.code != "" && (t.Count == 2 || t.counts == ongoing && !among("NoLeader SlowReads", t.code))
+	case t.breaksLink() && (t.peer != "" || t.counts == ofPeer):
 		return t.Count >= 3 && t.Last.Sub(t.since) >= probeTime
 	}
 	return t.minutes >= 3
@@ -102,9 +110,12 @@ func (c *cluster) goesOn(t trouble, end time.Time, works bool) bool {
 
 // ofLink reports whether a trouble is with the link itself, and not with a member that has a finding for being down.
 func (c *cluster) ofLink(t trouble) bool {
-	return t.counts == ofPeer && !slices.ContainsFunc([]string{t.log.Member, t.peer}, func(node string) bool {
+	return !slices.ContainsFunc([]string{t.log.Member, t.peer}, func(node string) bool {
 		down := c.fails(node) && (!c.lostQuorum() || node == t.peer && c.memberOn(node).status == nil && !c.logsSince(node, t.Last))
-		return down || c.exitOf(node) != nil || c.notReady(node) != nil && !c.works(node)
+		// A failed probe stops a member that is cut off.
+		exit := c.exitOf(node)
+		exits := exit != nil && (node == t.peer || t.code != peerUnreachable || exit.code() != "StoppedFromOutside")
+		return down || exits || c.notReady(node) != nil && !c.works(node)
 	})
 }
 
@@ -129,13 +140,16 @@ func loggedTroubles(c *cluster) []Finding {
 		slices.SortStableFunc(all, func(a, b trouble) int { return b.Count - a.Count })
 		where, members := whereabouts(all)
 		f := Finding{
-			Code: s.code, Severity: Warning, Members: members, Remedy: c.remedyOf(s, all[0].log.Member),
+			Code: s.code, Severity: Warning, Members: members, Remedy: c.fill(s.remedy, all[0].log.Member),
 			Message: s.what + " " + where + ": " + quote(all[0].newest.Text),
 		}
 		if s.counts == once || slices.Contains([]string{peerUnreachable, noLeaderCode, "ClusterIDMismatch"}, s.code) {
 			f.Severity = Critical
 		}
-		if s.counts == ofPeer {
+		if s.code == peerUnreachable && !slices.ContainsFunc(all, c.peerMayRun) {
+			f.Message = "etcd probably does not run on " + and(peersOf(all)) + ": " + f.Message
+		}
+		if s.counts == ofPeer || s.breaksLink() {
 			f.Remedy += c.caution()
 		}
 		for _, t := range all {
@@ -144,6 +158,18 @@ func loggedTroubles(c *cluster) []Finding {
 		found = append(found, f)
 	}
 	return found
+}
+
+// peerMayRun is false if connections to a peer are refused, and nothing shows that it runs.
+func (c *cluster) peerMayRun(t trouble) bool {
+	return t.peer == "" || !strings.Contains(t.newest.Text, "connection refused") || c.works(t.peer) || c.logsSince(t.peer, t.Last)
+}
+
+func peersOf(all []trouble) (peers []string) {
+	for _, t := range all {
+		peers = append(peers, t.peer)
+	}
+	return distinct(peers)
 }
 
 // whereabouts says where troubles are, and returns the members that they involve.
@@ -206,11 +232,23 @@ func otherWarnings(c *cluster) []Finding {
 	return []Finding{f}
 }
 
+// lastWarning quotes a warning that a log ends with, for when there is nothing else to say; empty if none does.
+func (c *cluster) lastWarning() string {
+	for _, l := range c.Logs {
+		for _, m := range l.newestFirst() {
+			if m.Level > LevelInfo && l.To.Sub(m.At) < time.Second && signOf(m.Text).counts != never && !c.works(l.Member) {
+				return "the log of " + l.Member + " ends with " + quote(m.Text)
+			}
+		}
+	}
+	return ""
+}
+
 // lately returns a kind of event that the logs have in their last hour, with the peer and the text of each.
 func (c *cluster) lately(kind EventKind) (all []trouble) {
 	for _, l := range c.Logs {
 		for _, m := range l.newestFirst() {
-			if m.Kind == kind && c.current(m.At) {
+			if m.Kind == kind && c.current(c.asIfNow(l, m.At)) {
 				all = append(all, trouble{activity: activityOf(c.end(l).Add(-recent), m), log: l, newest: m, peer: c.nameOf(m.Peer)})
 			}
 		}

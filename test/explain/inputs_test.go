@@ -37,19 +37,22 @@ func TestWhatALogSaysIsInTheFirstLine(t *testing.T) {
 	const slow = `{"level":"warn","ts":"TIME","msg":"apply request took too long","took":"6s","request":"key:\"/kubernetes.io/secrets/\" ",`
 	peer := factstest.C.ID().String()
 	for line, want := range map[string]string{
-		`{"level":"warn","ts":"TIME","msg":"prober detected unhealthy status","remote-peer-id":"` + peer + `","error":"i/o timeout"}`: "from node-b to node-c",
-		`{"level":"info","ts":"TIME","msg":"raft.node: b lost leader a at term 5"}`:                                                   "losses of the leader on node-b",
-		`{"level":"info","ts":"TIME","msg":"finished scheduled compaction","took":"41s"}`:                                             "slow compactions",
-		`{"level":"error","ts":"TIME","msg":"new","error":""}`:                                                                        `keeps logging "new"`,
-		slow + `"response":"range_response_count:91000 size:840000000"}`:                                                              "/kubernetes.io/secrets/ returned 91000 objects, 801.1 MiB",
-		slow + `"response":"range_response_count:1 size:512"}`:                                                                        "slow applies",
-		`{"level":"info","ts":"TIME","msg":"finished defragmenting directory","took":"6s"}` + "\n" + slow + `"response":""}`:          "HEALTHY",
-		`{"ts":"TIME","msg":"other"}` + "\r" + `{"ts":"TIME","msg":"slow fdatasync","took":"4s"}`:                                     "slow disk syncs",
-		`{"log":"{\"ts\":\"TIME\",\"msg\":\"slow fdatasync\",\"took\":\"4s\"}\n","stream":"stderr"}`:                                  "slow disk syncs",
-		"PLAIN W | wal: sync duration of 4.1s, expected less than 1s":                                                                 "slow disk syncs",
-		"TIME PLAIN W | rafthttp: the clock difference against peer 8e9e05c52164694d is too high [3.5s > 1s]":                         "drift of up to 3.5s",
-		"PLAIN E | rafthttp: request cluster ID mismatch (got 1 want 2)":                                                              "split brain",
-		"RAFT INFO: raft.node: b lost leader a at term 5":                                                                             "losses of the leader",
+		`{"level":"warn","ts":"TIME","msg":"prober detected unhealthy status","remote-peer-id":"` + peer + `","error":"i/o timeout"}`:                     "from node-b to node-c",
+		`{"level":"info","ts":"TIME","msg":"raft.node: b lost leader a at term 5"}`:                                                                       "losses of the leader on node-b",
+		`{"level":"info","ts":"TIME","msg":"finished scheduled compaction","took":"41s"}`:                                                                 "slow compactions",
+		`{"level":"error","ts":"TIME","msg":"new","error":""}`:                                                                                            `keeps logging "new"`,
+		slow + `"response":"range_response_count:91000 size:840000000"}`:                                                                                  "/kubernetes.io/secrets/ returned 91000 objects, 801.1 MiB",
+		slow + `"response":"range_response_count:1 size:512"}`:                                                                                            "slow applies",
+		`{"level":"info","ts":"TIME","msg":"finished defragmenting directory","took":"6s"}` + "\n" + slow + `"response":""}`:                              "HEALTHY",
+		`{"ts":"TIME","msg":"finished defragmenting directory","took":"41s"}` + "\n" + `{"ts":"TIME","msg":"finished scheduled compaction","took":"41s"}`: "HEALTHY",
+		`{"ts":"TIME","msg":"b is starting a new election"}` + "\n" + slow + `"response":""}`:                                                             "HEALTHY",
+		"etcd-1  | PLAIN W | wal: sync duration of 4.1s, expected less than 1s":                                                                           "slow disk syncs",
+		`{"ts":"TIME","msg":"other"}` + "\r" + `{"ts":"TIME","msg":"slow fdatasync","took":"4s"}`:                                                         "slow disk syncs",
+		`{"log":"{\"ts\":\"TIME\",\"msg\":\"slow fdatasync\",\"took\":\"4s\"}\n","stream":"stderr"}`:                                                      "slow disk syncs",
+		"PLAIN W | wal: sync duration of 4.1s, expected less than 1s":                                                                                     "slow disk syncs",
+		"TIME PLAIN W | rafthttp: the clock difference against peer 8e9e05c52164694d is too high [3.5s > 1s]":                                             "drift of up to 3.5s",
+		"PLAIN E | rafthttp: request cluster ID mismatch (got 1 want 2)":                                                                                  "split brain",
+		"RAFT INFO: raft.node: b lost leader a at term 5":                                                                                                 "losses of the leader",
 	} {
 		g := stockGather(t)
 		g.set(logOfB, lines(line, 12, g.at))
@@ -73,7 +76,8 @@ func TestTheRestOfAGatherIsReadOrListed(t *testing.T) {
 		{"etcd_info/object_count.json", "", "object counts (unexpected end"},
 		{"etcd_info/metrics.openmetrics", histogram, "slow disk syncs on node-b: the 99th percentile is up to 486.8ms"},
 		{"etcd_info/metrics.openmetrics", "# EOF\n", "metrics (without a histogram"},
-		{"etcd_info/etcd-node-a/interface_stats.txt", "", "interface_stats.txt (found, but not understood)"},
+		{"etcd_info/etcd-node-a/interface_stats.txt", "", "interface_stats.txt (found, but not read)"},
+		{"namespaces/openshift-etcd/pods/etcd-node-a/setup/setup/logs/current.log", "", "logs of other containers in openshift-etcd (found"},
 		{alarmFile, "{}", "Not looked at: certificates, alerts"},
 		{"monitoring/alerts.json", alert(`"alertname":"NodeRAIDDegraded","instance":"192.0.2.11:9100"`), "NodeRAIDDegraded is firing for node-b"},
 		{"monitoring/alerts.json", alert(`"alertname":"NodeRAIDDegraded","instance":"worker"`), ""},
@@ -120,6 +124,17 @@ func TestFilesOfHostsAndOfProwAreRead(t *testing.T) {
 			"AT RISK: a certificate is rejected"},
 		"killed": {map[string]string{"etcd.log": lines(`{"level":"info","ts":"TIME","msg":"received signal; shutting down"}`, 2, at)},
 			"AT RISK: etcd on etcd exits because it keeps being told to stop"},
+		"no time": {map[string]string{"etcd.log": "flag provided but not defined: -x\nUsage:\n"}, "AT RISK: etcd on etcd exits because a setting"},
+		"syslog": {map[string]string{"messages": "11月 14 16:47:27 a etcd: who knows\n11月 14 16:47:27 a systemd[1]: etcd.service: main process exited, code=exited, status=1/FAILURE\n"},
+			`AT RISK: etcd on messages exits: "who knows"`},
+		"the last line after the exit": {map[string]string{"journal": "Nov 14 16:47:27 a etcd[7]: starts\nNov 14 16:47:27 a systemd[1]: etcd.service: Main process exited, code=exited\n" +
+			"Nov 14 16:47:27 a etcd[7]: who knows\nNov 14 16:47:27 a etcd[8]: the next one starts\n"}, `AT RISK: etcd on journal exits: "who knows"`},
+		"one unknown line": {map[string]string{"journal": "Nov 14 16:47:27 a etcd2[7]: invalid thing\n"},
+			`CANNOT TELL: nothing shows whether the members of etcd answer; the log of journal ends with "invalid thing"`},
+		"a journal that goes on": {map[string]string{"etcd.log": crash + lines("TIME a kubelet[1]: text", 30, at.Add(time.Hour))}, "AT RISK: etcd on etcd exits"},
+		"the kernel":             {map[string]string{"etcd.log": quiet + "Jan 01 00:00:00 a kernel: Out of memory: Killed process 7 (etcd)\n"}, "AT RISK: etcd on etcd exits because memory"},
+		"the stock script": {map[string]string{pods + "etcd/0.log": lines(`TIME stderr F member "https://a" dataDir has been destroyed and must be removed`, 1, at)},
+			"AT RISK: etcd on a.example exits because its data is missing"},
 		"no fault": {map[string]string{"etcd.log": quiet}, "CANNOT TELL"},
 		"Prow": {map[string]string{"artifacts/pods/openshift-etcd_etcd-b_etcd_previous.log": quiet, "artifacts/pods.json": `{"items":[` + pod("hosted", "panic: other") + "," +
 			pod("openshift-etcd", `cut","error":"walpb: crc mismatch","stacktrace":"main.go:1"}`) + `],"kind":"List"}`},
@@ -135,6 +150,19 @@ func TestFilesOfHostsAndOfProwAreRead(t *testing.T) {
 		if text, _ := execute("explain", "--from-dir", root); !strings.HasPrefix(text, test.want) || !strings.Contains(text, "Note: Th") || strings.Contains(text, "panic: other") {
 			t.Errorf("%s: want %q at the top of\n%s", name, test.want, text)
 		}
+	}
+}
+
+func TestLogsOfTooManyHostsAreListed(t *testing.T) {
+	root, files := t.TempDir(), map[string]string{}
+	for i := range 33 {
+		files[fmt.Sprintf("host%02d.log", i)] = lines(diskFull, 1, time.Now())
+	}
+	if err := mustgathertest.Write(root, files); err != nil {
+		t.Fatal(err)
+	}
+	if text, _ := execute("explain", "--from-dir", root); !strings.Contains(text, "host32.log (found, but not read)") {
+		t.Error(text)
 	}
 }
 

@@ -45,8 +45,8 @@ const (
 	lineBytes = 64 << 10
 	// maxTerms bounds how many terms are remembered in order to count each once.
 	maxTerms = 1 << 16
-	// defragTimeout is how long a defragmentation whose end is not logged explains slow requests.
-	defragTimeout = 5 * time.Minute
+	// pauseTimeout is how long a defragmentation or an election whose end is not logged explains slow requests.
+	pauseTimeout = 5 * time.Minute
 )
 
 // Member collects the log files of one member, in any order. The zero value is ready.
@@ -58,10 +58,14 @@ type Member struct {
 	spans map[string]span
 	// entries counts the lines that etcd wrote, and others those with a time in another format.
 	entries, others int
-	// busy is the last defragmentation in the file that is being read.
-	busy span
-	// identified is the time of the line that the ID is from.
-	identified time.Time
+	// busy is the last defragmentation in the file that is being read, and leaderless the last wait for a leader.
+	busy, leaderless span
+	// identified is the time of the line that the ID is from, and newest that of etcd's last line.
+	identified, newest time.Time
+	// said is the line that was kept last, or a fatal one of the same second.
+	said diagnosis.Line
+	// process is the one that said it, and exited the last that systemd has reported.
+	process, exited string
 }
 
 type span struct{ from, to time.Time }
@@ -71,6 +75,11 @@ func (s *span) add(at time.Time) {
 		s.from = at
 	}
 	s.to = diagnosis.Later(s.to, at)
+}
+
+// delays reports whether what a line reports as slow overlaps with the span.
+func (s span) delays(l diagnosis.Line) bool {
+	return !s.to.IsZero() && !l.At.Before(s.from) && !l.At.Add(-l.Took).After(s.to)
 }
 
 // Read adds a file. Files with the same name are copies of one log, and the time that they share counts once. What was
@@ -84,7 +93,7 @@ func (m *Member) Read(name string, from io.Reader) error {
 	var times clock
 	defer func() { m.spans[name] = read }()
 	var at time.Time
-	m.busy = span{}
+	m.busy, m.leaderless = span{}, span{}
 	for in := bufio.NewReaderSize(lineEnds{from}, lineBytes); ; {
 		line, err := in.ReadSlice('\n')
 		if begins(line, `{"log":"`) {
@@ -99,6 +108,9 @@ func (m *Member) Read(name string, from io.Reader) error {
 		}
 		if !own.IsZero() {
 			at = own
+		} else if at.IsZero() && recordIn(line).letter == 'f' {
+			// With an unknown flag, etcd exits before it has logged any time.
+			at = afterJournal.AddDate(-1, 0, 0)
 		}
 		if at.After(earliest) && at.Before(latest) && (at.After(known.to) || at.Before(known.from)) {
 			// Go's runtime prints no time.
@@ -159,6 +171,10 @@ func (m *Member) Log() *diagnosis.Log {
 			all.add(s.to)
 		}
 	}
+	if m.Unparsed() > 0 {
+		// A journal goes on after etcd has exited.
+		all.to = m.newest
+	}
 	m.log.From, m.log.To = all.from.UTC(), all.to.UTC()
 	return &m.log
 }
@@ -171,6 +187,7 @@ func (m *Member) flush() {
 }
 
 func (m *Member) count(e record, at time.Time) {
+	m.newest = diagnosis.Later(m.newest, at)
 	// Traces are half of a slow member's log, and repeat its slow requests.
 	if m.entries++; begins(e.message, "trace[") {
 		return
@@ -191,11 +208,28 @@ func (m *Member) count(e record, at time.Time) {
 	} else if level := e.level(); level > diagnosis.LevelInfo || e.mayMeanTrouble() {
 		// Messages to a peer that is known to be away are dropped too.
 		if !bytes.Contains(e.message, []byte(`"remote-peer-active":false`)) {
-			m.log.Note(diagnosis.Line{Level: level, Text: e.text(), Peer: e.peer(), At: at})
+			m.keep(e, diagnosis.Line{Level: level, Text: e.text(), Peer: e.peer(), At: at})
 		}
 		m.identify(idOf(after(e.message, `"local-member-id":`)), at)
 	} else if begins(e.message, "published local member") {
 		m.identify(idOf(after(e.message, `"local-member-id":`)), at)
+	}
+}
+
+func (m *Member) keep(e record, l diagnosis.Line) {
+	follows := l.At.Sub(m.said.At).Abs() <= time.Second
+	switch {
+	case strings.HasPrefix(l.Text, systemd) && follows:
+		// The journal shows no level, so only systemd's line marks the one before it as fatal.
+		l.Text, m.exited = m.said.Text, m.process
+	case follows && e.letter == unknownLevel && m.exited != "" && e.process() == m.exited:
+		// The journal can have the last lines of a process after its exit.
+		l.Level = diagnosis.LevelFatal
+	case strings.Contains(l.Text, "is starting a new election"):
+		m.leaderless = span{l.At, l.At.Add(pauseTimeout)}
+	}
+	if m.log.Note(l); m.said.Level != diagnosis.LevelFatal || !follows {
+		m.said, m.process = l, e.process()
 	}
 }
 
@@ -208,20 +242,22 @@ func (m *Member) identify(id uint64, at time.Time) {
 func (m *Member) event(e record, l diagnosis.Line) {
 	switch l.Kind {
 	case defragmenting:
-		m.busy = span{l.At, l.At.Add(defragTimeout)}
+		m.busy, l.Kind = span{l.At, l.At.Add(pauseTimeout)}, diagnosis.Defragmentation
+		m.log.Note(l)
 		return
 	case diagnosis.Defragmentation:
 		// What has queued up is logged in the moments after.
 		m.busy = span{l.At.Add(-l.Took - time.Second), l.At.Add(2 * time.Second)}
+		m.log.Note(l)
 	case diagnosis.SlowApply, diagnosis.SlowSync, diagnosis.LateHeartbeat:
-		if !m.busy.to.IsZero() && !l.At.Before(m.busy.from) && !l.At.Add(-l.Took).After(m.busy.to) {
+		if m.busy.delays(l) || l.Kind == diagnosis.SlowApply && m.leaderless.delays(l) {
 			return
 		}
 		if text := e.largeRead(); text != "" {
 			m.log.Note(diagnosis.Line{Kind: diagnosis.LargeRead, Text: text, At: l.At, Took: l.Took})
 		}
 	case diagnosis.SlowCompaction:
-		if l.Took < time.Second {
+		if l.Took < time.Second || m.busy.delays(l) {
 			return
 		}
 	case diagnosis.Restart:
@@ -248,8 +284,12 @@ func (m *Member) leader(e record, at time.Time) {
 	}
 	m.identify(idOf([]byte(what)), at)
 	if strings.Contains(what, " lost leader ") {
+		m.leaderless = span{at, at.Add(pauseTimeout)}
 		m.log.Add(diagnosis.LeaderLost, at, 0)
 		return
+	}
+	if m.leaderless.to.After(at) {
+		m.leaderless.to = at.Add(time.Second)
 	}
 	m.log.Note(diagnosis.Line{Kind: diagnosis.LeaderKnown, At: at})
 	if len(m.elected) == maxTerms {

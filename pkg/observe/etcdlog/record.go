@@ -29,15 +29,34 @@ type record struct {
 // fatal are the beginnings of what a Go program prints last.
 var fatal = []string{"panic: ", "fatal error: ", "unexpected fault address ", "flag provided but not defined"}
 
+// systemd begins what that says of etcd.
+const systemd = "etcd.service: "
+
+// witnesses are lines in which systemd, the kernel and the stock pod's script say why etcd does not run.
+var witnesses = []struct {
+	begin, later string
+	letter       byte
+}{
+	{systemd, "ain process exited, code=exited", 'f'}, {"Killed process ", "(etcd)", 'f'},
+	{`member "`, "dataDir has been destroyed", 'f'}, {`member "`, "not found in member list", 'w'},
+}
+
+var (
+	// ofJournal matches the month and the rest of the time, of etcd's lines in the journal and in syslog.
+	ofJournal = regexp.MustCompile(`^(\S+) +(\d\d? \d\d:\d\d:\d\d)\S* \S+ etcd(?:\d|-wrapper)?(?:\[\d+\])?: `)
+	// complains matches the lines without a level that are taken for warnings.
+	complains = regexp.MustCompile(`(?i)\b(error|failed|invalid|cannot|could not|not allowed|unable|critical)\b`)
+)
+
 // recordIn returns the record that a line has. Its message is nil if there is none.
 func recordIn(line []byte) record {
 	if message := after(line, `msg":`); message != nil {
 		return record{line: line, message: message}
 	}
 	// "2020-01-02 15:04:05.000000 W | wal: MESSAGE", or "raft2020/01/02 15:04:05 INFO: MESSAGE".
-	if i := bytes.Index(line, []byte(" | ")); i > len(plainTime) && line[i-2] == ' ' && line[i-9] == '.' {
+	if i := plainLevelAt(line); i >= 0 {
 		_, message, _ := bytes.Cut(line[i:], []byte(": "))
-		return record{line, message, true, line[i-1]}
+		return record{line, message, true, line[i]}
 	}
 	if _, rest, is := bytes.Cut(line, []byte("raft20")); is {
 		_, message, _ := bytes.Cut(rest, []byte(": "))
@@ -45,7 +64,11 @@ func recordIn(line []byte) record {
 	}
 	// k3s and RKE2 report on their etcd as `time="TIME" level=warning msg="MESSAGE"`.
 	if _, rest, _ := bytes.Cut(line, []byte(`" level=`)); bytes.Contains(rest, []byte("etcd")) {
-		return record{line, []byte(unquoted(after(rest, "msg="))), true, rest[0]}
+		e := record{line, []byte(unquoted(after(rest, "msg="))), true, rest[0]}
+		if e.letter == 'i' && begins(e.message, "Failed to ") {
+			e.letter = 'w'
+		}
+		return e
 	}
 	for _, begin := range fatal {
 		// Only a time, a stream or the name of a unit may come before it.
@@ -53,8 +76,13 @@ func recordIn(line []byte) record {
 			return record{line, line[i:], true, 'f'}
 		}
 	}
-	if _, rest, is := bytes.Cut(line, []byte(" etcd[")); is {
-		_, message, _ := bytes.Cut(rest, []byte("]: "))
+	for _, w := range witnesses {
+		if i := bytes.Index(line, []byte(w.begin)); i >= 0 && bytes.Contains(line[i:], []byte(w.later)) {
+			return record{line, line[i:], true, w.letter}
+		}
+	}
+	if _, rest, is := bytes.Cut(line, []byte(" etcd")); is && (begins(rest, "[") || ofJournal.Match(line)) {
+		_, message, _ := bytes.Cut(rest, []byte(": "))
 		return record{line, message, true, unknownLevel}
 	}
 	// A termination message can begin within the fatal line.
@@ -71,16 +99,31 @@ const (
 	journalYear = 2000
 )
 
+// plainLevelAt returns the index of the level in a plain line, or -1. Docker Compose puts a bar of its own before it.
+func plainLevelAt(line []byte) int {
+	at := -1
+	for part := range bytes.SplitSeq(line, []byte(" | ")) {
+		n := len(part)
+		if at += n; n > len(plainTime)+1 && part[n-2] == ' ' && part[n-9] == '.' && at+1 < len(line) {
+			return at
+		}
+		at += len(" | ")
+	}
+	return -1
+}
+
 // plainTimeOf returns the time of a plain line, which has no zone; zero for any other.
 func plainTimeOf(line []byte) (at time.Time) {
-	if i := bytes.Index(line, []byte(" | ")) - 2; i >= len(plainTime) {
+	if i := plainLevelAt(line) - 1; i >= 0 {
 		at, _ = time.Parse(plainTime, string(line[i-len(plainTime):i]))
 	} else if _, rest, _ := bytes.Cut(line, []byte("raft20")); len(rest) > len(time.DateTime) {
 		at, _ = time.Parse("06/01/02 15:04:05", string(rest[:len(time.DateTime)-2]))
 	} else if stamp := value(after(line, `time="`)); len(stamp) > 0 {
 		at, _ = time.Parse(time.RFC3339, string(stamp))
-	} else if bytes.Contains(line, []byte(" etcd[")) && len(line) > len(time.Stamp) {
-		at, _ = time.Parse("2006 "+time.Stamp, fmt.Sprintf("%d %s", journalYear, line[:len(time.Stamp)]))
+	} else if match := ofJournal.FindSubmatch(line); match != nil {
+		// A month in another language is taken for January.
+		month, _ := time.Parse("Jan", string(match[1]))
+		at, _ = time.Parse("2006 1 2 15:04:05", fmt.Sprintf("%d %d %s", journalYear, month.Month(), match[2]))
 	}
 	return at.Truncate(time.Second)
 }
@@ -89,6 +132,9 @@ func (e record) level() diagnosis.Level {
 	letter := e.letter
 	if level := after(e.line, `level":`); len(level) > 0 && !e.plain {
 		letter = level[0]
+	}
+	if letter == unknownLevel && complains.Match(e.message) {
+		return diagnosis.LevelWarning
 	}
 	switch letter | 0x20 {
 	case 'w':
@@ -99,6 +145,12 @@ func (e record) level() diagnosis.Level {
 		return diagnosis.LevelFatal
 	}
 	return diagnosis.LevelInfo
+}
+
+// process returns the ID that the journal gives for the process; empty for none.
+func (e record) process() string {
+	id, _, _ := bytes.Cut(after(e.line, " etcd["), []byte("]"))
+	return string(id)
 }
 
 // mayMeanTrouble reports whether a line is worth keeping although it is no warning.
@@ -115,8 +167,12 @@ func (e record) text() string {
 	text := unquoted(e.message)
 	for _, key := range []string{`"error":`, `"alarm":`, `"reason":`, `"output":`} {
 		if why := unquoted(after(e.message, key)); why != "" {
-			return text + ": " + why
+			text += ": " + why
+			break
 		}
+	}
+	if client := unquoted(after(e.message, `"remote-addr":`)); client != "" {
+		text += " (from " + client + ")"
 	}
 	return text
 }

@@ -34,7 +34,7 @@ func (g *candidate) isGather() bool {
 	case prow:
 		return g.has(logs) || g.has("ClusterOperator") && g.has("Node", "Pod")
 	}
-	return slices.ContainsFunc(g.files, func(f file) bool { return f.part != alerts })
+	return slices.ContainsFunc(g.files, func(f file) bool { return f.part != alerts && unreadName(f.name) == "" })
 }
 
 func (g *candidate) hasEtcd() bool {

@@ -22,6 +22,8 @@ const (
 	// maxObjectBytes bounds what is kept in memory of all files together.
 	maxObjectBytes = 1 << 30
 	maxLogBytes    = 4 << 30
+	// maxMembers bounds the members whose logs are read. The summary of each can take 3 MiB.
+	maxMembers = 32
 )
 
 // file is one that is needed, with its text or why it could not be read. The text of a log is not kept.
@@ -83,7 +85,8 @@ func (c *collector) candidate(at location, archive string) *candidate {
 // Enter implements unpack.Visitor.
 func (c *collector) Enter(directory string) bool {
 	_, below, inside := splitBase(directory)
-	return !inside || len(partsIn(below)) > 0 || strings.HasPrefix(below, "etcd_info/")
+	return !inside || len(partsIn(below)) > 0 || strings.HasPrefix(below, "etcd_info/") ||
+		slices.ContainsFunc(unreadPlaces, func(p place) bool { return p.isAtOrBelow(below) })
 }
 
 // Unlisted implements unpack.Visitor. A directory outside a gather, such as lost+found, is of no interest.
@@ -119,6 +122,9 @@ func (c *collector) Take(from *unpack.File) (bool, error) {
 	}
 	c.versions[from.Name] = version
 	g := c.candidate(f.location, from.Archive)
+	if g.isFull(f.location) {
+		f.part = notRead
+	}
 	switch f.part {
 	case notRead:
 	case logs, metrics:
@@ -220,6 +226,11 @@ func (c *collector) stream(g *candidate, at location, from *unpack.File) error {
 		return err
 	}
 	return g.readLog(at, io.TeeReader(in, &c.logBytes))
+}
+
+// isFull reports whether a log is that of one member too many.
+func (g *candidate) isFull(at location) bool {
+	return at.part == logs && len(g.logs) >= maxMembers && g.logs[at.member] == nil
 }
 
 func (g *candidate) readLog(at location, in io.Reader) error {

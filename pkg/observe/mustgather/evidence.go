@@ -142,11 +142,11 @@ func (g *gathering) notRead() []string {
 	var all, others []string
 	for _, f := range g.candidate.files {
 		if f.part == notRead {
-			others = append(others, f.name)
+			others = append(others, cmp.Or(unreadName(f.name), f.name))
 		}
 	}
 	if slices.Sort(others); len(others) > 0 {
-		all = append(all, keyspace.Some(others, 5)+" (found, but not understood)")
+		all = append(all, keyspace.Some(slices.Compact(others), 8)+" (found, but not read)")
 	}
 	for _, part := range []string{objectCounts, metrics, csrs} {
 		if g.files[part] > 0 && g.problems[part] != "" {

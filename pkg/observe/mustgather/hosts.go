@@ -22,7 +22,8 @@ var (
 	// sosRoot matches the directory of a sosreport, and the host in its name.
 	sosRoot = regexp.MustCompile(`^(?:.*/)?sosreport-([^/]+?)(?:-\d+)?(?:-\d{4}-\d\d-\d\d[^/]*)?/|^(?:.*/)?sos_commands/`)
 	// mayBeLog matches the names of the files that are tested for lines of etcd.
-	mayBeLog = regexp.MustCompile(`(?i)log|etcd|journal|messages|\.txt|\.out`)
+	mayBeLog   = regexp.MustCompile(`(?i)log|etcd|journal|messages|\.txt|\.out`)
+	journalTag = regexp.MustCompile(` etcd(\d|-wrapper)?(\[\d+\])?: `)
 	// logSuffix is what the files of one log differ by.
 	logSuffix = regexp.MustCompile(`([._-]?(previous|current))?(\.(log|txt|out|gz|xz|zst|bz2|\d[\d-]*))*$`)
 )
@@ -56,7 +57,7 @@ func (g *candidate) hasPodLog(root string) bool {
 // ofServer are texts that etcd logs, and its clients do not.
 var ofServer = []string{
 	`"caller":"etcdserver/`, `"caller":"mvcc/`, `"caller":"rafthttp/`, `"caller":"etcdmain/etcd.go`, `\"caller\":\"etcdserver/`, "| etcdserver: ",
-	"| etcdmain: ", "| rafthttp: ", "| mvcc: ", "| wal: ", " etcd[", "etcd-version", "remote-peer-id", "raft.node: ", "slow fdatasync",
+	"| etcdmain: ", "| rafthttp: ", "| mvcc: ", "| wal: ", "etcd-version", "remote-peer-id", "raft.node: ", "slow fdatasync",
 	"scheduled compaction", "apply request took too long",
 }
 
@@ -64,11 +65,17 @@ var ofServer = []string{
 func (c *collector) looseLog(name string, from *unpack.Archive, named bool) error {
 	in := bufio.NewReaderSize(from.Text(maxLogBytes), 256<<10)
 	head, _ := in.Peek(in.Size()) // An error shows again below.
-	if !named && !slices.ContainsFunc(ofServer, func(text string) bool { return bytes.Contains(head, []byte(text)) }) {
+	if !named && !slices.ContainsFunc(ofServer, func(text string) bool { return bytes.Contains(head, []byte(text)) }) &&
+		!journalTag.Match(head) {
 		return nil
 	}
 	at := location{base: ".", name: name, part: logs, layout: hosts, member: looseMember(name)}
 	g := c.candidate(at, ".")
+	if g.isFull(at) {
+		at.part = notRead
+		g.files = append(g.files, file{location: at})
+		return nil
+	}
 	read := cmp.Or(g.logs[at.member], &memberLogs{directory: name, loose: true})
 	err := read.Read(name, io.TeeReader(in, &c.logBytes))
 	if read.HasEntries() {

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // place is where a part lies below the base of a gather: one file, or a directory with a file for each object.
@@ -19,6 +21,12 @@ func (p place) file() string {
 		return p.place + ".json"
 	}
 	return p.place + ".yaml"
+}
+
+func (p place) isAtOrBelow(name string) bool {
+	steps := strings.Split(p.place, "/")
+	match, _ := path.Match(path.Join(steps[:min(strings.Count(name, "/")+1, len(steps))]...), name)
+	return match
 }
 
 // places are the layout of a must-gather and of `oc adm inspect`.
@@ -55,6 +63,21 @@ var places = []place{
 	{alerts, "monitoring/alerts"},
 	{logs, "namespaces/openshift-etcd/pods/etcd-*/etcd/etcd/logs"},
 	{logs, "namespaces/openshift-etcd/pods/etcd-*/etcd/etcd/logs/rotated"},
+}
+
+// unreadPlaces have evidence that is only listed, each under a name.
+var unreadPlaces = []place{
+	{"the events of openshift-etcd", "namespaces/openshift-etcd/core/events.yaml"},
+	{"the logs of other containers in openshift-etcd", "namespaces/openshift-etcd/pods/*/*/*/logs/*.log"},
+	{"the operator's log", "namespaces/openshift-etcd-operator/pods/*/*/*/logs/*.log"},
+}
+
+// unreadName returns the name of the unread place that a file is in; empty for none.
+func unreadName(file string) string {
+	return facts.First(unreadPlaces, func(p place) bool {
+		match, _ := path.Match(p.place, file)
+		return match
+	}).part
 }
 
 // insightsPlaces are the layout of an Insights archive. It has only the pods that are not healthy, and their logs.
@@ -106,7 +129,7 @@ const (
 	objectCounts   = "object counts"
 	metrics        = "metrics"
 	csrs           = "CertificateSigningRequests"
-	// notRead is any other file of etcd_info.
+	// notRead is any other file of etcd_info, one of unreadPlaces, or a log too many.
 	notRead = "not read"
 
 	clusterAPIMachines = "Cluster API Machine"
@@ -141,7 +164,7 @@ func locate(name string) location {
 	}
 	if base, below, ok := splitBase(name); ok {
 		at := location{base: base, name: below, part: partOf(places, below), member: memberIn(below)}
-		if at.part == "" && strings.HasPrefix(below, "etcd_info/") {
+		if at.part == "" && (strings.HasPrefix(below, "etcd_info/") || unreadName(below) != "") {
 			at.part = notRead
 		}
 		return at
@@ -200,12 +223,9 @@ func partOf(layout []place, name string) string {
 // partsIn returns the parts that may lie in a directory below a base.
 func partsIn(directory string) []string {
 	var parts []string
-	depth := strings.Count(directory, "/") + 1
 	for _, p := range places {
-		if steps := strings.Split(p.place, "/"); depth <= len(steps) {
-			if match, _ := path.Match(path.Join(steps[:depth]...), directory); match {
-				parts = append(parts, p.part)
-			}
+		if p.isAtOrBelow(directory) {
+			parts = append(parts, p.part)
 		}
 	}
 	return parts
