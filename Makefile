@@ -128,8 +128,8 @@ test-bit-flips: lab-parts ## Flip 200 random bits of a member's database and WAL
 	BIT_FLIPS=200 $(GO) test -tags integration -count=1 -v -timeout 90m -run FlippedBit ./test/integration/etcd
 
 .PHONY: test-remedies
-test-remedies: lab-parts ## Break the links and certificates of real members, and see explain name that (minutes)
-	SLOW_REMEDIES=1 $(GO) test -tags integration -count=1 -v -run FaultsBetweenRealMembers ./test/integration/etcd
+test-remedies: lab-parts ## Break real members in many ways, and follow the remedies of explain (minutes)
+	SLOW_REMEDIES=1 $(GO) test -tags integration -count=1 -v -timeout 30m -run SlowRemedies ./test/integration/etcd
 
 .PHONY: test-next-etcd
 test-next-etcd: lab-parts ## Run the tests with real etcd processes against version NEXT_ETCD

@@ -263,11 +263,17 @@ func (c *cluster) host(t testing.TB, id facts.MemberID) *host {
 // eventually waits until attempt has no error. It leaves no connection behind: the contract counts them.
 func (c *cluster) eventually(t testing.TB, what string, attempt func(client *etcdclient.Client) error) {
 	t.Helper()
+	c.poll(t, pollsAt, patience, what, attempt)
+}
+
+// poll is eventually at another pace.
+func (c *cluster) poll(t testing.TB, interval, timeout time.Duration, what string, attempt func(client *etcdclient.Client) error) {
+	t.Helper()
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS()})
 	defer client.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	defer cancel()
-	ticker := time.NewTicker(pollsAt)
+	ticker := time.NewTicker(interval)
 	defer ticker.Stop()
 	for {
 		err := attempt(client)
@@ -277,7 +283,7 @@ func (c *cluster) eventually(t testing.TB, what string, attempt func(client *etc
 		select {
 		case <-ticker.C:
 		case <-ctx.Done():
-			t.Fatalf("%s: not after %s: %v", what, patience, err)
+			t.Fatalf("%s: not after %s: %v", what, timeout, err)
 		}
 	}
 }

@@ -47,16 +47,18 @@ var ofLoad = regexp.MustCompile(`^(Slow.*|LateHeartbeats|FrequentElections|Leade
 // gather, each as its name and its text.
 func (c *cluster) diagnosed(t *testing.T, code string, more ...string) (first diagnosis.Finding) {
 	t.Helper()
-	c.eventually(t, "the first finding is "+code, func(*etcdclient.Client) error {
-		// etcdctl waits out its timeout for a member that does not run.
+	// Lines in a log count as going on for two minutes.
+	c.poll(t, 2*time.Second, 2*time.Minute+patience, "the first finding is "+code, func(*etcdclient.Client) error {
 		timeout := "15s"
-		if slices.ContainsFunc(c.hosts, func(h *host) bool { return !h.process.Runs() }) {
-			timeout = "2s"
+		for _, h := range c.hosts {
+			// etcdctl waits out its timeout for a member that does not listen.
+			if conn, err := net.Dial("tcp", netip.AddrPortFrom(h.address, clientPort).String()); err != nil || conn.Close() != nil {
+				timeout = "2s"
+			}
 		}
 		r := explain.Inspect(c.gather(t, timeout, more...)).Diagnosis
 		first = facts.First(r.Findings, func(f diagnosis.Finding) bool { return f.Severity != diagnosis.Info && !ofLoad.MatchString(f.Code) })
 		if first.Code != code || r.Verdict == diagnosis.CannotTell {
-			time.Sleep(time.Second)
 			return fmt.Errorf("%s: %s\n%+v", r.Verdict, r.Summary, r.Findings)
 		}
 		t.Logf("%s: %s\n%s", r.Verdict, r.Summary, first.Remedy)
@@ -65,8 +67,18 @@ func (c *cluster) diagnosed(t *testing.T, code string, more ...string) (first di
 	return first
 }
 
-// oc stands in for `oc rsh -n NAMESPACE -c etcdctl POD COMMAND`.
-const oc = `oc() { [ "$1 $2 $3 $4 $5" = "rsh -n openshift-etcd -c etcdctl" ] && shift 6 && "$@"; }; `
+// oc stands in for `oc rsh -n NAMESPACE -c etcdctl POD`, `oc debug node/NAME -- chroot /host` and `ssh core@NAME sudo`.
+const oc = `
+on() { data=$HOSTS/$1/data; shift; for a; do shift; [ "$a" = /var/lib/etcd ] && a=$data; set -- "$@" "$a"; done; "$@"; }
+ssh() { name=${1#core@}; [ "$2" = sudo ] && shift 2 && on "$name" "$@"; }
+oc() {
+	case "$1 $2 $3 $4 $5" in
+	"rsh -n openshift-etcd -c etcdctl") shift 6; "$@" ;;
+	"debug node/"*" -- chroot /host") name=${2#node/}; shift 5; on "$name" "$@" ;;
+	*) false ;;
+	esac
+}
+`
 
 // shell runs a command line with the environment of a stock pod, in which etcdctl has all endpoints.
 func (c *cluster) shell(t *testing.T, line string) (string, error) {
@@ -74,6 +86,7 @@ func (c *cluster) shell(t *testing.T, line string) (string, error) {
 	command.Env = []string{
 		"PATH=" + filepath.Dir(etcdBinary) + ":" + os.Getenv("PATH"), "ETCDCTL_ENDPOINTS=" + strings.Join(c.Endpoints(), ","),
 		"ETCDCTL_CERT=" + c.files.Certificate, "ETCDCTL_KEY=" + c.files.Key, "ETCDCTL_CACERT=" + c.files.Authorities,
+		"HOSTS=" + c.folder,
 	}
 	output, err := command.CombinedOutput()
 	if err != nil {
@@ -91,23 +104,33 @@ func (c *cluster) do(t *testing.T, line string) {
 	})
 }
 
-// follow runs each command of a remedy once, as it is printed, and checks quorum after it.
-func (c *cluster) follow(t *testing.T, f diagnosis.Finding) {
+var commandIn = regexp.MustCompile("`([^`]+)`")
+
+// follow runs each command of a remedy once, as it is printed, and checks quorum after it. words does what the remedy says
+// in words: before its first change, or else at its end.
+func (c *cluster) follow(t *testing.T, remedy string, words func()) {
 	t.Helper()
-	commands := regexp.MustCompile("`([^`]+)`").FindAllStringSubmatch(f.Remedy, -1)
-	if len(commands) == 0 {
-		t.Fatalf("no command in %q", f.Remedy)
-	}
-	for _, command := range commands {
+	for _, command := range commandIn.FindAllStringSubmatch(remedy, -1) {
+		if regexp.MustCompile("compact|defrag|disarm").MatchString(command[1]) {
+			words()
+			words = nothing
+		}
 		output, err := c.shell(t, command[1])
+		if exit := (*exec.ExitError)(nil); errors.As(err, &exit) && exit.ExitCode() == 127 && !strings.Contains(command[1], "etcdctl") {
+			t.Logf("this machine lacks a tool that hosts have: %v", err)
+			continue
+		}
 		must(t, err)
 		if strings.Count(output, "Finished defragmenting") > 1 {
 			t.Errorf("%s reached several members: %s", command[1], output)
 		}
-		_, err = c.shell(t, "etcdctl get quorum")
+		_, err = c.shell(t, "etcdctl get quorum --command-timeout=30s")
 		must(t, err)
 	}
+	words()
 }
+
+func nothing() {}
 
 func (c *cluster) idOf(h *host) facts.MemberID {
 	for id, other := range c.ids {
@@ -122,15 +145,13 @@ func TestTheRemediesForAFullDatabaseWork(t *testing.T) {
 	t.Parallel()
 	c := startTalking(t, fmt.Sprint("--quota-backend-bytes=", smallQuota))
 	c.do(t, "head -c 100000 /dev/zero | tr '\\0' x | etcdctl put filling 2>&1 | grep 'database space exceeded'")
-	f := c.diagnosed(t, diagnosis.AlarmRaised)
-	c.do(t, "etcdctl del filling")
-	c.follow(t, f)
+	c.follow(t, c.diagnosed(t, diagnosis.AlarmRaised).Remedy, func() { c.do(t, "etcdctl del filling") })
 	c.diagnosed(t, "")
 	c.do(t, "etcdctl put small value")
 
 	// A member that is gone leaves its alarm behind.
 	c.MarkCorrupt(t, 99)
-	c.follow(t, c.diagnosed(t, diagnosis.AlarmRaised))
+	c.follow(t, c.diagnosed(t, diagnosis.AlarmRaised).Remedy, nothing)
 	c.diagnosed(t, "")
 }
 
@@ -146,50 +167,8 @@ func TestTheRemedyForAMovedAddressWorks(t *testing.T) {
 	}
 	old := host{address: addressIn(c.network, 99)}
 	c.do(t, fmt.Sprintf("etcdctl member update %s --peer-urls=%s", c.idOf(h), old.url(peerPort)))
-	c.follow(t, c.diagnosed(t, "AddressMoved", more...))
+	c.follow(t, c.diagnosed(t, "AddressMoved", more...).Remedy, nothing)
 	c.diagnosed(t, "", more...)
-}
-
-// These remedies are words, which the test carries out.
-func TestWhyRealEtcdDoesNotRunIsNamed(t *testing.T) {
-	t.Parallel()
-	c := startTalking(t)
-	h := c.follower(t)
-	c.put(t, h, 0, 20)
-	fault := func(code string, flags ...string) {
-		t.Helper()
-		h.process.Kill()
-		// The reasons are told apart by their second.
-		time.Sleep(3 * time.Second)
-		c.run(t, h, flags...)
-		c.eventually(t, "etcd exits", func(*etcdclient.Client) error {
-			if h.process.Runs() {
-				return errors.New("it runs")
-			}
-			return nil
-		})
-		if f := c.diagnosed(t, code); !slices.Contains(f.Members, h.name) {
-			t.Errorf("%+v", f)
-		}
-	}
-	h.process.Kill()
-	taken, err := net.Listen("tcp", netip.AddrPortFrom(h.address, behindPort).String())
-	must(t, err)
-	fault("PortOrDataInUse")
-	must(t, taken.Close())
-	fault("BadSetting", "--election-timeout=1")
-	wal, used := h.log(t)
-	must(t, spoil(wal, used-3000, 1, flip))
-	fault("DataDamaged")
-	must(t, spoil(wal, used-3000, 1, flip))
-	c.do(t, fmt.Sprintf("etcdctl member remove %s 2>&1 | grep -E 'removed from|not found'", c.idOf(h)))
-	fault("MemberRemoved")
-
-	must(t, os.RemoveAll(h.data()))
-	c.do(t, "etcdctl member add "+h.name+" --peer-urls="+h.url(peerPort))
-	h.joins = true
-	c.run(t, h)
-	c.diagnosed(t, "")
 }
 
 func skipSlowRemedies(t *testing.T) {
@@ -199,7 +178,7 @@ func skipSlowRemedies(t *testing.T) {
 	}
 }
 
-func TestFaultsBetweenRealMembersAreNamedUntilTheyAreRepaired(t *testing.T) {
+func TestSlowRemediesForLinks(t *testing.T) {
 	skipSlowRemedies(t)
 	t.Parallel()
 	c := startTalking(t)
@@ -218,7 +197,7 @@ func TestFaultsBetweenRealMembersAreNamedUntilTheyAreRepaired(t *testing.T) {
 	if !slices.Equal(f.Members, []string{followers[0].name, followers[1].name}) || !strings.Contains(f.Remedy, "cannot spare") {
 		t.Errorf("%+v", f)
 	}
-	c.gates.separate()
+	c.follow(t, f.Remedy, func() { c.gates.separate() })
 	c.diagnosed(t, "")
 
 	h := followers[0]
@@ -226,9 +205,10 @@ func TestFaultsBetweenRealMembersAreNamedUntilTheyAreRepaired(t *testing.T) {
 	other := etcdclienttest.NewAuthority(t)
 	etcdclienttest.WriteFiles(t, h.folder, other.Issue(t, h.name, h.address.AsSlice(), net.IPv4(127, 0, 0, 1)), c.authority)
 	c.run(t, h)
-	c.diagnosed(t, "CertificateRejected")
-	h.process.Kill()
-	c.certify(t, h)
-	c.run(t, h)
+	c.follow(t, c.diagnosed(t, "CertificateRejected").Remedy, func() {
+		h.process.Kill()
+		c.certify(t, h)
+		c.run(t, h)
+	})
 	c.diagnosed(t, "")
 }

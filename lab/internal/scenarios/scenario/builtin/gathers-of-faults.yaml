@@ -56,6 +56,7 @@ steps:
 - run: {command: [lab-gather, take, kubelet-stopped], within: 1m}
 - start-kubelet: {host: master-1}
 - wait: {until: 'node("master-1").ready and count(guards, .ready) == 3', within: 1m}
+- run: {command: [lab-gather, take, repaired], within: 1m}
 
 - run:
     command:
@@ -144,6 +145,7 @@ steps:
       degraded         AtRisk ClusterOperatorCondition
       address-twice    AtRisk DuplicateNodeAddress master-1,stale$$
       kubelet-stopped  AtRisk NodeNotReady master-1$$
+      repaired         Healthy
       elections        AtRisk FrequentElections
       crashes          AtRisk Restarted master-2$$
       partitioned      AtRisk MemberDown master-1$$
