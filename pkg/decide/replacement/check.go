@@ -17,6 +17,8 @@ const ByHand = "docs/replace-machine.md#by-hand"
 const (
 	scale = "docs/replace-machine.md#scale"
 	stuck = "docs/troubleshooting.md#a-machine-is-stuck-in-deleting"
+
+	stuckMigration = "docs/troubleshooting.md#a-migration-is-stuck"
 )
 
 // passing are the Reasons for which the removal of a member waits in any replacement.
@@ -72,12 +74,11 @@ func askOperator(v *facts.View, old *facts.Machine) (Action, string) {
 	if node := v.Node(old.NodeRef); node != nil && node.Hold.InForce {
 		return Blocked, fmt.Sprintf("node %s is on hold; if you want to replace it, run `oc etcd resume %[1]s`", node.Name)
 	}
-	if old.Migrating {
-		return Pending, sentence(reason.Finding{
-			Reason: reason.WaitingForMigration, Subject: string(old.Name), Other: string(old.Name),
-		})
-	}
 	voter := voterOn(v, old)
+	// A migration can get stuck, so the operator replaces a dead member all the same (rule R4.10).
+	if old.Migrating && voter != nil && voter.IsHealthy() {
+		return Pending, migration(old)
+	}
 	if voter == nil {
 		hosting, learner := v.Hosting(old)
 		idle := hosting.Fails() || hosting.Holds() && !learner.IsHealthy()
@@ -143,6 +144,10 @@ func cutOff(v *facts.View, old *facts.Machine, m *facts.HostedMember) bool {
 }
 
 func sentence(f reason.Finding) string { return f.Message() + "; " + f.Unblock() }
+
+func migration(m *facts.Machine) string {
+	return sentence(reason.Finding{Reason: reason.WaitingForMigration, Subject: string(m.Name), Other: string(m.Name)})
+}
 
 // outOfTurn objects to taking a healthy voter away while the control plane changes in another way.
 func (c *choice) outOfTurn(fresh *facts.Machine) string {

@@ -105,12 +105,18 @@ func (c *choice) next(step Step) Step {
 		action, why := c.objection(step.Begun, fresh)
 		// The Node of a dead host stays Ready for up to a minute, in which the copy can boot.
 		voter := voterOn(c.View, old)
-		early := action == Pending && missing && !set && voter != nil && voter.Health == facts.Unhealthy && !old.Migrating
+		early := action == Pending && missing && !set && voter != nil && voter.Health == facts.Unhealthy
 		if why != "" && !early {
 			return step.because(action, "%s", why)
 		}
 	}
 	switch {
+	case old.Deleting && old.Migrating && !c.dead && (!missing || set):
+		return step.because(Wait, "%s", migration(old))
+	case old.Deleting && old.Migrating && voterOn(c.View, old) == nil && c.HealthyVoters >= c.Desired.Replicas:
+		return step.because(Refuse, "etcd has its %d healthy voters back, but Machine %s is not deleted, and blocks drains, until "+
+			"it has migrated between the Machine API and Cluster API; to cancel the migration, see %s",
+			c.HealthyVoters, old.Name, stuckMigration)
 	case old.Deleting && (!missing || set):
 		return step.because(Wait, "Machine %s is being deleted; if that stalls, run `oc etcd explain`, and see %s", old.Name, stuck)
 	case missing && c.in.NoNewMachine != "":

@@ -113,6 +113,15 @@ func TestTheNextStep(t *testing.T) {
 		"corrupt":                       {corrupt, both(Blocked, "CORRUPT")},
 		"it is joining itself":          {ft.MemberGone(ft.A), both(Pending, "may be joining")},
 
+		"dead, migrating":        {all(dead(ft.A), migrates), begins},
+		"it fails, migrating":    {all(ft.Unhealthy(ft.A, 0), migrates), [2]want{{Create, ""}, {Pending, "nothing else shows"}}},
+		"migrating, with a copy": {all(dead(ft.A), migrates, created(ft.NewNode)), own(Delete)},
+		"migrating, it may join": {all(ft.MemberGone(ft.A), migrates), both(Pending, "may be joining")},
+		"migrating, deleted":     {all(migrates, ft.Deleting(ft.A), created(ft.Voter)), both(Wait, "a-migration-is-stuck")},
+		"migrating, one joins":   {all(dead(ft.A), migrates, ft.Deleting(ft.A), ft.MemberGone(ft.A), created(ft.Learner)), both(Wait, "")},
+		"only a migration is left": {all(dead(ft.A), migrates, ft.Deleting(ft.A), ft.MemberGone(ft.A), created(ft.Voter)),
+			both(Refuse, "a-migration-is-stuck")},
+
 		"another voter is down":   {dead(ft.B), both(Blocked, "voter node-b is not healthy")},
 		"it went down meanwhile":  {all(created(ft.Learner), dead(ft.B)), both(Blocked, "voter node-b is not healthy")},
 		"another Node is deleted": {ft.NodeGone(ft.B), both(Blocked, "node-b")},
@@ -278,8 +287,8 @@ func harmOf(in Input, step Step) string {
 		return ""
 	}
 	switch {
-	case old.Deleting || old.Migrating || w.Node(ft.A).Hold.InForce:
-		return "the Machine is deleting, migrating or on hold"
+	case old.Deleting || old.Migrating && needed || w.Node(ft.A).Hold.InForce:
+		return "the Machine is deleting or on hold, or migrates with a healthy member"
 	case slices.ContainsFunc(w.Machines, func(m facts.Machine) bool { return m.Name == step.New && m.Arbiter }):
 		return "an arbiter takes the place of a master"
 	case !needed:
