@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
 	configclient "github.com/openshift/client-go/config/clientset/versioned"
@@ -67,7 +68,37 @@ func newClients(cc *controllercmd.ControllerContext) (clients, error) {
 	if err := errors.Join(errs[:]...); err != nil {
 		return clients{}, fmt.Errorf("make clients: %w", err)
 	}
+	c.etcd = &convertedOnce{StaticPodOperatorClient: c.etcd}
 	return c, nil
+}
+
+// convertedOnce converts each version of the cached etcd resource once. library-go's client does that in each call, and
+// every controller calls it in every pass.
+type convertedOnce struct {
+	v1helpers.StaticPodOperatorClient
+	last atomic.Pointer[operatorState]
+}
+
+type operatorState struct {
+	spec    *operatorv1.OperatorSpec
+	status  *operatorv1.OperatorStatus
+	version string
+}
+
+// GetOperatorState implements v1helpers.OperatorClient.
+func (c *convertedOnce) GetOperatorState() (*operatorv1.OperatorSpec, *operatorv1.OperatorStatus, string, error) {
+	// What goes wrong here, the other client reports.
+	item, _, _ := c.Informer().GetStore().GetByKey("cluster")
+	state := c.last.Load()
+	if cached, found := item.(metav1.Object); !found || state == nil || state.version != cached.GetResourceVersion() {
+		spec, status, version, err := c.StaticPodOperatorClient.GetOperatorState()
+		if err != nil {
+			return nil, nil, "", err
+		}
+		state = &operatorState{spec, status, version}
+		c.last.Store(state)
+	}
+	return state.spec.DeepCopy(), state.status.DeepCopy(), state.version, nil
 }
 
 // patchStatus sends a JSON merge patch to the status of the etcd resource.

@@ -27,7 +27,12 @@ type Memory struct {
 
 	mu          sync.Mutex
 	comparisons rollout.Comparisons
+	// images has etcd's image by the text of a manifest, which would else be parsed several times in each pass.
+	images map[string]string
 }
+
+// maxImages is more than the revisions that a cluster runs at a time.
+const maxImages = 16
 
 // NewMemory returns what a process knows that has just started.
 func NewMemory(c clock.PassiveClock, configMaps corelisters.ConfigMapNamespaceLister, pods corelisters.PodNamespaceLister) *Memory {
@@ -59,11 +64,21 @@ func (m *Memory) imageIn(revision int) string {
 	if err != nil {
 		return ""
 	}
-	pod, err := resourceread.ReadPodV1([]byte(source.Data["pod.yaml"]))
+	manifest := source.Data["pod.yaml"]
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if image, known := m.images[manifest]; known {
+		return image
+	}
+	pod, err := resourceread.ReadPodV1([]byte(manifest))
 	if err != nil {
 		return ""
 	}
-	return imageOf(pod)
+	if m.images == nil || len(m.images) >= maxImages {
+		m.images = map[string]string{}
+	}
+	m.images[manifest] = imageOf(pod)
+	return m.images[manifest]
 }
 
 func imageOf(pod *corev1.Pod) string {

@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"regexp"
 	"strings"
+	"sync/atomic"
 
 	"sigs.k8s.io/yaml"
 
@@ -18,10 +19,24 @@ const etcdContainer = "etcd"
 // Pod renders the static pod as YAML. The word REVISION in it becomes the revision when it is installed. Equal settings
 // give equal bytes.
 func Pod(s Settings) (string, error) {
+	settings := fmt.Sprintf("%#v", s)
+	if last := lastPod.Load(); last != nil && last.settings == settings {
+		return last.manifest, nil
+	}
 	manifest, err := s.render("etcd/pod.yaml", strings.NewReplacer())
+	if err != nil {
+		return "", err
+	}
 	// The number that takes its place must stay a string.
-	return strings.ReplaceAll(manifest, ": REVISION\n", ": \"REVISION\"\n") + forComplianceScans(manifest), err
+	manifest = strings.ReplaceAll(manifest, ": REVISION\n", ": \"REVISION\"\n") + forComplianceScans(manifest)
+	lastPod.Store(&renderedPod{settings, manifest})
+	return manifest, nil
 }
+
+// lastPod is what Pod has rendered last. It is asked in each pass and whenever a pod changes, and takes some 20 ms.
+var lastPod atomic.Pointer[renderedPod]
+
+type renderedPod struct{ settings, manifest string }
 
 // certificateFlag is an argument that names one of etcd's certificates or keys.
 var certificateFlag = regexp.MustCompile(`(?m)^ *- (--(?:peer-)?(?:cert|key)-file=\S+)$`)
