@@ -34,11 +34,16 @@ type controller struct {
 	kube   kubernetes.Interface
 	guards *Guards
 	budget budgetWriter
+	// prepared is the node whose learner was coming in the last pass.
+	prepared facts.NodeName
 }
 
 // New returns the controller. guards are those whose Outdated the observer asks.
 func New(o *pass.Operator, kube kubernetes.Interface, guards *Guards) pass.Controller {
-	c := &controller{o, kube, guards, budgetWriter{clock: o.Clock, recorder: o.Recorder, client: kube.PolicyV1().PodDisruptionBudgets(namespace)}}
+	c := &controller{
+		Operator: o, kube: kube, guards: guards,
+		budget: budgetWriter{clock: o.Clock, recorder: o.Recorder, client: kube.PolicyV1().PodDisruptionBudgets(namespace)},
+	}
 	return pass.Controller{Name: Name, Act: c.act}
 }
 
@@ -49,6 +54,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 		Unread: p.Unread() || !s.GuardList.Holds() || !s.NodeList.Holds() || s.Budget.Present == facts.Unknown || d.Reason == reason.FactsContradict,
 	}
 	c.carryOut(ctx, p, &r)
+	c.prepare(ctx, p)
 	r.Findings = append(r.Findings, pass.Say(slices.Concat(c.budget.findings(), c.guards.findings(), []reason.Finding{d.Finding}, d.Holds)...)...)
 	for _, pod := range d.Pods {
 		r.Findings = append(r.Findings, pass.Say(pod.Finding)...)

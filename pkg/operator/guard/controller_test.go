@@ -454,3 +454,47 @@ func TestAGuardCountsOnlyAfterASecondWrite(t *testing.T) {
 		t.Errorf("the pod that was left has the label %q", app())
 	}
 }
+
+// R7.1
+func TestAGuardStartsBesideItsLearnerAndCountsOnlyAfterTheBudget(t *testing.T) {
+	const name = "etcd-guard-node-d"
+	anew := []string{"budget 4", "delete " + name, "create " + name}
+	for about, test := range map[string]struct {
+		meanwhile func(*corev1.Pod)
+		want      []string
+	}{
+		"it runs":             {func(p *corev1.Pod) { p.Status.Phase = corev1.PodRunning }, []string{"budget 4"}},
+		"it has ended":        {func(p *corev1.Pod) { p.Status.Phase = corev1.PodFailed }, anew},
+		"it is being evicted": {func(p *corev1.Pod) { p.DeletionTimestamp = &metav1.Time{Time: world.Epoch} }, anew},
+		"of another release":  {func(p *corev1.Pod) { p.Spec.Containers[0].Image = "example/operator:v0" }, anew},
+		"the host has moved":  {func(p *corev1.Pod) { p.Status.HostIPs = []corev1.HostIP{{IP: "198.51.100.1"}} }, anew},
+	} {
+		t.Run(about, func(t *testing.T) {
+			waits := []world.Edit{world.Waiting(d), keeping(3)}
+			x := newBench(t, waits...)
+			guard := func() *corev1.Pod {
+				pod, err := x.kube.CoreV1().Pods(namespace).Get(t.Context(), name, metav1.GetOptions{})
+				if err != nil {
+					t.Fatal(err)
+				}
+				return pod
+			}
+			x.pass(0, waits...)
+			x.pass(0, waits...)
+			pod := guard()
+			if got := x.writes(); !cmp.Equal(got, []string{"create " + name}) || observe.IsGuard(pod) {
+				t.Fatalf("while the learner is added: wrote %q, labels %v", got, pod.Labels)
+			}
+			test.meanwhile(pod)
+			if err := x.kube.Tracker().Update(corev1.SchemeGroupVersion.WithResource("pods"), pod, namespace); err != nil {
+				t.Fatal(err)
+			}
+			learns := []world.Edit{world.Learner(d), world.GuardGone(d), keeping(3)}
+			x.members = listOf(new(world.New(learns...)))
+			x.pass(0, learns...)
+			if got := x.writes(); !cmp.Equal(got, test.want) || !observe.IsGuard(guard()) || x.guards.Outdated(guard()) {
+				t.Errorf("once it has started: wrote %q, want %q; the guard is %+v", got, test.want, guard())
+			}
+		})
+	}
+}

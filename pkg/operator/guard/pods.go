@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -14,13 +15,18 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// appPending is the app label of a guard that has just been created.
-const appPending = "etcd-guard-pending"
+const (
+	// appPending is the app label of a guard that the budget does not select yet.
+	appPending = "etcd-guard-pending"
+	// prepareTimeout is short, since the next pass may have to raise the budget.
+	prepareTimeout = 2 * time.Second
+)
 
 // changeGuard makes or deletes the guard of one node, if the second judgement says so as well.
 func (c *controller) changeGuard(ctx context.Context, decided guard.Pod, now *pass.Pass, r *pass.Result) {
@@ -64,49 +70,110 @@ func (c *controller) isSubject(pod *corev1.Pod, verdict guard.Pod) bool {
 	}
 }
 
-func (c *controller) create(ctx context.Context, verdict guard.Pod, now *pass.Pass, r *pass.Result) {
-	address, err := probeAddress(&now.Snapshot, verdict.Node)
+// wanted returns the guard of a node.
+func (c *controller) wanted(p *pass.Pass, name facts.NodeName) (*corev1.Pod, error) {
+	address, err := probeAddress(&p.Snapshot, name)
 	if err != nil {
-		r.Fail(err)
-		return
+		return nil, err
 	}
-	wanted := c.guards.pod(verdict.Node, address)
+	wanted := c.guards.pod(name, address)
 	// A deleted Node never turns NotReady. Its guard must stop counting at once, also if the operator ran on that host.
-	for _, node := range slices.Concat(now.Objects.Nodes.Items, now.Objects.OtherNodes.Items) {
+	for _, node := range slices.Concat(p.Objects.Nodes.Items, p.Objects.OtherNodes.Items) {
 		if node.Name == wanted.Spec.NodeName && node.UID != "" {
 			wanted.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "Node", Name: node.Name, UID: node.UID}}
 		}
 	}
-	created, err := c.createThenLabel(ctx, wanted)
-	switch {
+	return wanted, nil
+}
+
+func (c *controller) create(ctx context.Context, verdict guard.Pod, now *pass.Pass, r *pass.Result) {
+	wanted, err := c.wanted(now, verdict.Node)
+	if err != nil {
+		r.Fail(err)
+		return
+	}
+	switch err := c.createThenLabel(ctx, wanted); {
 	case apierrors.IsAlreadyExists(err):
 		r.Fail(fmt.Errorf("create pod %s: a pod with that name exists, but its app label or its node does not match the guard of node %s; delete it", wanted.Name, verdict.Node))
+	case apierrors.IsConflict(err):
+		r.Fail(pass.Outdated("pod " + wanted.Name + " has changed meanwhile"))
 	case err != nil:
 		refuse(r, "pod "+wanted.Name, err)
 	default:
-		c.guards.made(wanted, created)
 		klog.FromContext(ctx).Info("guard created", "pod", wanted.Name, "node", verdict.Node, "reason", verdict.Reason)
 		c.Recorder.Event(eventCreated, fmt.Sprintf("pod %s: %s", wanted.Name, verdict.Message()))
 		r.Again = true
 	}
 }
 
+// prepare starts the guard of a node while its learner is added, so that the promotion does not wait for a pod to start
+// (rule R7.1). That pod counts for nothing until createThenLabel finds it, which also reports any lasting failure.
+func (c *controller) prepare(ctx context.Context, p *pass.Pass) {
+	node, before := getsLearner(&p.Membership), c.prepared
+	if c.prepared = node; node == "" || node == before || !facts.NewView(&p.Snapshot).GuardsWanted() {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, prepareTimeout)
+	defer cancel()
+	wanted, err := c.wanted(p, node)
+	if err == nil {
+		err = c.MayWrite(ctx)
+	}
+	if err == nil {
+		_, err = c.createPending(ctx, wanted)
+	}
+	if err != nil {
+		klog.FromContext(ctx).V(2).Info("guard not started early", "node", node, "reason", err.Error())
+	}
+}
+
+// getsLearner returns the node whose learner is being added or has not started yet; empty if there is none.
+func getsLearner(d *membership.Decision) facts.NodeName {
+	if d.Action == membership.AddLearner {
+		return d.Node
+	}
+	return facts.First(d.Refused, func(r membership.Refusal) bool { return r.Reason == reason.WaitingForLearnerToStart }).Node
+}
+
+// createPending creates a guard that the budget does not select.
+func (c *controller) createPending(ctx context.Context, wanted *corev1.Pod) (*corev1.Pod, error) {
+	unselected := wanted.DeepCopy()
+	unselected.Labels["app"] = appPending
+	pod, err := c.kube.CoreV1().Pods(namespace).Create(ctx, unselected, metav1.CreateOptions{FieldManager: Name})
+	if err == nil {
+		c.guards.made(wanted, pod)
+	}
+	return pod, err
+}
+
 // createThenLabel creates a guard that the budget does not select, and then gives it its labels. So a creation that lands
 // late, on a node that was drained meanwhile, counts for nothing; and a drain takes the pod that a late label names (rule R10.8).
-func (c *controller) createThenLabel(ctx context.Context, wanted *corev1.Pod) (*corev1.Pod, error) {
-	pods, unselected := c.kube.CoreV1().Pods(namespace), wanted.DeepCopy()
-	unselected.Labels["app"] = appPending
-	pod, err := pods.Create(ctx, unselected, metav1.CreateOptions{FieldManager: Name})
-	if apierrors.IsAlreadyExists(err) {
-		if left, unread := pods.Get(ctx, wanted.Name, metav1.GetOptions{}); unread == nil && left.Labels["app"] == appPending {
-			pod, err = left, nil
+func (c *controller) createThenLabel(ctx context.Context, wanted *corev1.Pod) error {
+	pods := c.kube.CoreV1().Pods(namespace)
+	pod, err := pods.Get(ctx, wanted.Name, metav1.GetOptions{})
+	switch {
+	case err != nil && !apierrors.IsNotFound(err):
+	case err != nil || pod.Labels["app"] != appPending:
+		pod, err = c.createPending(ctx, wanted)
+	case pod.DeletionTimestamp != nil || hasEnded(pod) || pod.Spec.NodeName != wanted.Spec.NodeName || c.guards.Outdated(pod):
+		// As a guard, it would never become Ready, or be replaced only once its member votes.
+		err = pods.Delete(ctx, pod.Name, metav1.DeleteOptions{
+			GracePeriodSeconds: new(int64(0)), Preconditions: &metav1.Preconditions{UID: &pod.UID, ResourceVersion: &pod.ResourceVersion},
+		})
+		if err == nil || apierrors.IsNotFound(err) {
+			pod, err = c.createPending(ctx, wanted)
 		}
 	}
 	if err != nil {
-		return nil, err
+		return err
 	}
 	label := fmt.Appendf(nil, `{"metadata":{"uid":%q,"labels":{"app":%q}}}`, pod.UID, wanted.Labels["app"])
-	return pods.Patch(ctx, pod.Name, types.MergePatchType, label, metav1.PatchOptions{FieldManager: Name})
+	_, err = pods.Patch(ctx, pod.Name, types.MergePatchType, label, metav1.PatchOptions{FieldManager: Name})
+	return err
+}
+
+func hasEnded(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
 }
 
 // delete deletes the pod that was judged, in the version that was judged.
