@@ -49,6 +49,7 @@ type controller struct {
 	meet Meet
 	// served are the certificates that members presented last, by the Secret that has theirs.
 	served map[string]*x509.Certificate
+	spare  spareKeys
 	// changed: a Secret or a bundle may have changed since the last reconciliation.
 	changed atomic.Bool
 	// leaves, holds and result come from the last reconciliation. They are valid up to the time in until.
@@ -90,6 +91,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	if !p.Snapshot.NodeList.Holds() || p.Objects.Etcd.Exists == facts.Unknown && !p.Snapshot.BootstrapComplete.Fails() {
 		return pass.Result{Unread: true}
 	}
+	c.spare.prepare(&p.Snapshot)
 	now := c.Clock.Now()
 	if !clocksAgree(now, p.Objects.Nodes.Items) && !c.agreesWithRestore(ctx, now) {
 		return pass.Result{Unread: true, Findings: pass.Say(reason.Finding{Reason: reason.ClocksDisagree})}

@@ -243,7 +243,7 @@ func (b *bench) replace(name string, signer *crypto.CA) {
 func (b *bench) present(signer *crypto.CA, at time.Time) {
 	b.Helper()
 	leaf := leaf{kind: &kinds[1], hosts: hostsOf(&world.New().Nodes[0])}
-	data, err := leaf.issue(signer, at)
+	data, err := leaf.issue(signer, keys, at)
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -174,7 +174,7 @@ func (r *reconciler) certificate(ctx context.Context, leaf *leaf, from *crypto.C
 		klog.FromContext(ctx).Info("Issuing a certificate", "secret", leaf.secret, "signer", from.Config.Certs[0].Subject.CommonName, "fault", r.faults[leaf.secret])
 		next := *leaf
 		next.kept = r.formerAddresses(leaf)
-		data, err := next.issue(from, r.now)
+		data, err := next.issue(from, &r.spare, r.now)
 		if err != nil {
 			r.Fail(fmt.Errorf("issue the certificate for Secret %s: %w", leaf.secret, err))
 			return false
@@ -250,8 +250,8 @@ func containsAll(hosts, wanted []string) bool {
 }
 
 // issue makes a key and a certificate.
-func (l *leaf) issue(signer *crypto.CA, now time.Time) (map[string][]byte, error) {
-	public, private, err := keys.GenerateKeyPair()
+func (l *leaf) issue(signer *crypto.CA, generator crypto.KeyPairGenerator, now time.Time) (map[string][]byte, error) {
+	public, private, err := generator.GenerateKeyPair()
 	if err != nil {
 		return nil, err
 	}

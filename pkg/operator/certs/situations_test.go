@@ -169,7 +169,7 @@ func TestTheCAOfAPeerCertificateThatIsStillPresentedStays(t *testing.T) {
 		b.startServer(node)
 	}
 	own := leaf{kind: &kinds[2], hosts: hostsOf(&world.New().Nodes[0])}
-	data, err := own.issue(former, epoch)
+	data, err := own.issue(former, keys, epoch)
 	if err != nil {
 		t.Fatal(err)
 	}

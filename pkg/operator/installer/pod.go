@@ -73,7 +73,8 @@ func (c *controller) installer(p *pass.Pass, w installerPod) (*corev1.Pod, error
 			configMap(podConfigMap+"-"+revision, podConfigMap, podKey),
 			configMap(bundles+"-"+revision, bundles, bundleKeys...)))
 	if c.isProved(p, w) {
-		pod.Spec.InitContainers = nil
+		// Only the smoke test needs ports of its own. Copying files need not wait for the pod network.
+		pod.Spec.InitContainers, pod.Spec.HostNetwork = nil, true
 		return pod, nil
 	}
 	runs, trial := rollout.VotersRun(facts.NewView(&p.Snapshot)), &pod.Spec.InitContainers[1]

@@ -256,6 +256,28 @@ func TestOnlyWhatWorksElsewhereIsNotTriedOnANewNode(t *testing.T) {
 	}
 }
 
+// R13.6: beside a running member, the etcd of a smoke test needs ports of its own.
+func TestOnlyAnInstallerWithoutASmokeTestUsesTheHostNetwork(t *testing.T) {
+	for _, proved := range []bool{false, true} {
+		pods := cache.NewIndexer(cache.MetaNamespaceKeyFunc, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})
+		if err := pods.Add(&corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "installer", Labels: map[string]string{appLabel: appInstaller}},
+			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Image: "operator"}}},
+			Status:     corev1.PodStatus{Phase: corev1.PodSucceeded},
+		}); err != nil {
+			t.Fatal(err)
+		}
+		c, p := cached(t), members()
+		c.AllPods, p.Snapshot = corelisters.NewPodLister(pods), factstest.New(factstest.MemberGone("b"),
+			factstest.Node("a", func(n *facts.Node) { n.Etcd.Revision = 2 }),
+			factstest.Node("b", func(n *facts.Node) { n.Etcd = facts.EtcdPod{Present: facts.Known(!proved)} }))
+		pod, err := c.installer(p, installerPod{Node: "node-b", Revision: 2, Permit: permitToInstall("node-b")})
+		if err != nil || pod.Spec.HostNetwork != proved || (len(pod.Spec.InitContainers) == 0) != proved {
+			t.Errorf("proved: %t: got %+v, %v", proved, pod, err)
+		}
+	}
+}
+
 // R10.6
 func TestAPlanThatCanRestartAVoterNamesIt(t *testing.T) {
 	p := members()

@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/klog/v2"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
@@ -24,6 +25,9 @@ const (
 
 	// apart is how far apart two member lists must be that settle what became of a change (rule R10.2).
 	apart = 10 * time.Second
+	// A new learner is probed every learnerInterval during its first learnerWindow. No object changes when it has started,
+	// and the kubelet reports its pod as ready only seconds later.
+	learnerInterval, learnerWindow = 500 * time.Millisecond, 30 * time.Second
 )
 
 type controller struct {
@@ -58,7 +62,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	r := pass.Result{Unread: isUnread(p.Membership.Reason)}
 	wait := c.carryOut(ctx, p, &r)
 	c.ruleOut(ctx, p, &r)
-	r.Next = cmp.Or(r.Next, deathConfirmedAt(p))
+	r.Next = cmp.Or(r.Next, c.nextProbeOfLearner(p), deathConfirmedAt(p))
 	r.Findings = findings(p, wait)
 	if !r.Unread {
 		r.Progress = progress(p, wait)
@@ -116,6 +120,17 @@ func deathConfirmedAt(p *pass.Pass) time.Time {
 	for _, refused := range p.Membership.Refused {
 		if m := facts.NewView(&p.Snapshot).Member(refused.Member); m != nil && refused.Reason == reason.WaitingToConfirmMemberIsDead {
 			return p.Snapshot.ObservedAt.Add(time.Duration(refused.Need)*time.Second - m.UnhealthyFor)
+		}
+	}
+	return time.Time{}
+}
+
+// nextProbeOfLearner returns when a learner that is starting is probed again; the zero time if there is none.
+func (c *controller) nextProbeOfLearner(p *pass.Pass) time.Time {
+	switch decide.Joining(&p.Membership).Reason {
+	case reason.WaitingForLearnerToStart, reason.LearnerNotHealthy, reason.WaitingForLearnerToCatchUp:
+		if c.Clock.Since(c.changedAt) < learnerWindow {
+			return c.Clock.Now().Add(learnerInterval)
 		}
 	}
 	return time.Time{}
