@@ -40,3 +40,10 @@ func unfinished(d *decide.Decisions) bool {
 			return p.Action == guard.PodCreate || p.Action == guard.PodDelete
 		})
 }
+
+// membersChange reports whether a member is being added, promoted or removed, or a host is on its way to join.
+func membersChange(d *decide.Decisions) bool {
+	m := &d.Membership
+	return m.Action != membership.Wait || m.Endpoints.Without != 0 || decide.Joining(m).Reason != "" ||
+		slices.ContainsFunc(d.Snapshot.Machines, func(m facts.Machine) bool { return m.NodeRef == "" })
+}

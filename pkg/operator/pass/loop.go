@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"k8s.io/client-go/util/flowcontrol"
 	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 
@@ -20,10 +21,19 @@ const (
 	Busy = 15 * time.Second
 	// Idle is the pace while nothing is.
 	Idle = time.Minute
-	// Rest is the least time between the end of a pass and the beginning of the next, however much changes meanwhile.
+	// Rest is the least time between the end of a pass and the beginning of the next, except while members change.
 	Rest = time.Second
 	// Limit bounds one observation. All reads have shorter deadlines of their own; together they stay below it.
 	Limit = time.Minute
+)
+
+// A replacement is a chain of steps, each in a pass of its own. So while members change, a controller that has taken one
+// gets its pass after shortRest. Changed objects do not: most are echoes of those steps, and a pass costs each host
+// several TLS handshakes. For the same reason there are at most shortRests in a row, and then shortRestsPerSecond.
+const (
+	shortRest           = 100 * time.Millisecond
+	shortRests          = 60
+	shortRestsPerSecond = 0.2
 )
 
 // Observer observes the cluster, once at a time.
@@ -50,7 +60,8 @@ type LoopConfig struct {
 type Loop struct {
 	config LoopConfig
 	record recorder
-	wake   chan struct{}
+	// wake has a value once a pass is due. asked has one too if a controller wants it.
+	wake, asked chan struct{}
 
 	mu       sync.Mutex
 	latest   *Pass
@@ -62,18 +73,24 @@ var _ Source = (*Loop)(nil)
 
 // NewLoop returns a Loop that Run starts.
 func NewLoop(config LoopConfig) *Loop {
-	l := &Loop{config: config, record: recorder{to: config.Record}, wake: make(chan struct{}, 1)}
-	config.Observer.OnChange(l.AskForPass)
+	l := &Loop{config: config, record: recorder{to: config.Record}, wake: make(chan struct{}, 1), asked: make(chan struct{}, 1)}
+	config.Observer.OnChange(func() { signal(l.wake) })
 	return l
 }
 
 // Run makes passes until ctx ends: at once, then Busy or Idle apart, and earlier if something changed or AskForPass was
-// called, but never with less than Rest between two.
+// called, but with a rest between two.
 func (l *Loop) Run(ctx context.Context) {
+	allowance := flowcontrol.NewTokenBucketPassiveRateLimiterWithClock(shortRestsPerSecond, shortRests, l.config.Clock)
 	for ctx.Err() == nil {
 		began := l.config.Clock.Now()
 		pace := l.once(ctx)
-		l.sleep(ctx, Rest, nil)
+		var endsRest <-chan struct{}
+		if p := l.Latest(); p != nil && membersChange(&p.Decisions) && allowance.TryAccept() {
+			endsRest = l.asked
+		}
+		l.sleep(ctx, shortRest, nil)
+		l.sleep(ctx, Rest-shortRest, endsRest)
 		l.sleep(ctx, pace-l.config.Clock.Since(began), l.wake)
 	}
 }
@@ -92,9 +109,11 @@ func (l *Loop) sleep(ctx context.Context, d time.Duration, wake <-chan struct{})
 // once makes a pass and returns how long after its beginning the next one is due.
 func (l *Loop) once(ctx context.Context) time.Duration {
 	// What changes from here on may not be seen by this pass, so it asks for another.
-	select {
-	case <-l.wake:
-	default:
+	for _, c := range []chan struct{}{l.asked, l.wake} {
+		select {
+		case <-c:
+		default:
+		}
 	}
 	limited, cancel := context.WithTimeout(ctx, Limit)
 	defer cancel()
@@ -167,8 +186,14 @@ func (l *Loop) Subscribe(notify func()) {
 
 // AskForPass implements Source.
 func (l *Loop) AskForPass() {
+	signal(l.wake)
+	signal(l.asked)
+}
+
+// signal leaves a value in a channel that has room for one.
+func signal(c chan<- struct{}) {
 	select {
-	case l.wake <- struct{}{}:
+	case c <- struct{}{}:
 	default:
 	}
 }

@@ -177,6 +177,33 @@ func TestChangesWakeTheLoopButNeverMoreThanOnceASecond(t *testing.T) {
 	})
 }
 
+func TestControllersGetTheirPassAtOnceWhileMembersChangeButNotForEver(t *testing.T) {
+	for name, sees := range map[string]facts.Snapshot{
+		"a host boots":       world.New(world.NewMachine(world.D)),
+		"its etcd starts":    world.New(world.NewNode(world.D)),
+		"a learner":          world.New(world.Learner(world.D)),
+		"the old one is due": world.New(world.Voter(world.D), world.Deleting(world.A)),
+	} {
+		o := &observer{sees: sees}
+		o.during = func() { o.changed() }
+		run(t, pass.LoopConfig{}, o, func(t *testing.T, loop *pass.Loop) {
+			began := time.Now()
+			if after(3 * s); len(o.since(began)) > 4 {
+				t.Errorf("%s: changed objects cause more than a pass a second", name)
+			}
+			loop.Subscribe(loop.AskForPass)
+			after(3 * s)
+			first := len(o.since(began))
+			after(time.Minute)
+			o.since(began)
+			after(time.Minute)
+			if later := len(o.since(began)); first < 20 || later > 75 {
+				t.Errorf("%s: %d passes in the first 3 seconds, and %d in a later minute", name, first, later)
+			}
+		})
+	}
+}
+
 func TestWhatChangesDuringAPassCausesAnother(t *testing.T) {
 	o := &observer{sees: world.New(), takes: 3 * s}
 	run(t, pass.LoopConfig{}, o, func(t *testing.T, loop *pass.Loop) {

@@ -13,10 +13,16 @@ import (
 	applyoperatorv1 "github.com/openshift/client-go/operator/applyconfigurations/operator/v1"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	"k8s.io/klog/v2"
+	"k8s.io/utils/ptr"
 )
 
-// gather is how long Status waits for the other controllers once one has reported.
-const gather = time.Second
+const (
+	// gather is how long Status waits for the other controllers once one has reported.
+	gather = time.Second
+	// messageInterval is the least time between two writes while no condition changes its status. The API server validates
+	// the whole resource each time, and every controller reads it again.
+	messageInterval = 5 * time.Second
+)
 
 // Status is a client of the etcd resource that collects the conditions of all controllers, and writes them together, at
 // most once a pass (rule R9.2). It removes no condition.
@@ -43,23 +49,21 @@ func (s *Status) ApplyOperatorStatus(_ context.Context, _ string, status *applyo
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, c := range status.Conditions {
-		s.pending[*c.Type] = operatorv1.OperatorCondition{Type: *c.Type, Status: *c.Status, Reason: *c.Reason, Message: *c.Message}
+		s.pending[*c.Type] = operatorv1.OperatorCondition{
+			Type: *c.Type, Status: *c.Status, Reason: ptr.Deref(c.Reason, ""), Message: ptr.Deref(c.Message, ""),
+		}
 	}
 	s.notify()
 	return nil
 }
 
-func (s *Status) notify() {
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
-}
+func (s *Status) notify() { signal(s.wake) }
 
 // Run writes conditions until ctx ends.
 func (s *Status) Run(ctx context.Context) {
 	s.source.Subscribe(s.notify)
 	var writtenIn uint64
+	var writtenAt time.Time
 	for {
 		select {
 		case <-ctx.Done():
@@ -75,7 +79,9 @@ func (s *Status) Run(ctx context.Context) {
 		conditions := maps.Clone(s.pending)
 		s.mu.Unlock()
 		switch p := s.source.Latest(); {
-		case len(conditions) == 0:
+		case len(conditions) == 0 || p == nil:
+		case time.Since(writtenAt) < messageInterval && s.keepStatuses(conditions):
+			s.notify()
 		case p.Number == writtenIn:
 			s.source.AskForPass()
 		default:
@@ -86,13 +92,21 @@ func (s *Status) Run(ctx context.Context) {
 				continue
 			}
 			if wrote {
-				writtenIn = p.Number
+				writtenIn, writtenAt = p.Number, time.Now()
 			}
 			s.mu.Lock()
 			maps.DeleteFunc(s.pending, func(name string, c operatorv1.OperatorCondition) bool { return conditions[name] == c })
 			s.mu.Unlock()
 		}
 	}
+}
+
+// keepStatuses reports whether conditions differ from the cached ones in no more than their reasons and messages.
+func (s *Status) keepStatuses(conditions map[string]operatorv1.OperatorCondition) bool {
+	_, cached, _, err := s.GetOperatorState()
+	return err == nil && !slices.ContainsFunc(slices.Collect(maps.Values(conditions)), func(c operatorv1.OperatorCondition) bool {
+		return !v1helpers.IsOperatorConditionPresentAndEqual(cached.Conditions, c.Type, c.Status)
+	})
 }
 
 // write replaces the list of conditions in the version that it has read, so that it undoes nobody's change.

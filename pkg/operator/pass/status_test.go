@@ -79,3 +79,35 @@ func TestConditionsAreWrittenTogetherAndOnceAPass(t *testing.T) {
 		want("unmanaged")
 	})
 }
+
+// R9.2
+func TestAChangeOfStatusIsWrittenAtOnceAndAMessageSoon(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		with := func(status operatorv1.ConditionStatus, message string) *applyoperatorv1.OperatorStatusApplyConfiguration {
+			return applyoperatorv1.OperatorStatus().WithConditions(
+				applyoperatorv1.OperatorCondition().WithType("X").WithStatus(status).WithReason("").WithMessage(message))
+		}
+		resource, source := passtest.NewEtcdResource(operatorv1.Managed), &passtest.Source{}
+		status := pass.NewStatus(resource, source, func(ctx context.Context, patch []byte) error {
+			var got operatorv1.Etcd
+			if err := json.Unmarshal(patch, &got); err != nil {
+				return err
+			}
+			return resource.ApplyOperatorStatus(ctx, "", with(got.Status.Conditions[0].Status, got.Status.Conditions[0].Message))
+		})
+		go status.Run(t.Context())
+		// library-go's controllers report before the first pass too.
+		_ = status.ApplyOperatorStatus(t.Context(), "", with("True", "early"))
+		after(time.Minute)
+		for _, step := range []struct {
+			status      operatorv1.ConditionStatus
+			says, shows string
+		}{{"True", "a", "a"}, {"True", "b", "a"}, {"True", "c", "c"}, {"False", "d", "d"}} {
+			source.Publish(pass.Pass{})
+			_ = status.ApplyOperatorStatus(t.Context(), "", with(step.status, step.says))
+			if after(2500 * time.Millisecond); resource.Condition("X").Message != step.shows {
+				t.Errorf("%+v: got %+v", step, resource.Condition("X"))
+			}
+		}
+	})
+}

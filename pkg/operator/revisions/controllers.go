@@ -30,10 +30,12 @@ const (
 	folders = "etcd-pod"
 )
 
-// Config is what the controllers are made from. Every field is needed.
+// Config is what the controllers are made from. Every field but Conditions is needed.
 type Config struct {
 	Kubernetes kubernetes.Interface
 	Client     v1helpers.StaticPodOperatorClient
+	// Conditions writes the conditions about static pods and installer pods. Nil: Client does.
+	Conditions v1helpers.OperatorClient
 	// Operand are informers of namespace openshift-etcd, Nodes of all Nodes.
 	Operand         v1helpers.KubeInformersForNamespaces
 	Nodes           informers.SharedInformerFactory
@@ -55,15 +57,21 @@ func New(c Config) []factory.Controller {
 	excusedPods := podGetter{PodsGetter: c.Kubernetes.CoreV1(), lister: pods.Lister(), excuseCreation: true}
 	arbiters := labels.SelectorFromSet(labels.Set{"node-role.kubernetes.io/arbiter": ""})
 	resource := c.Client.Informer()
+	reporter := func() v1helpers.StaticPodOperatorClient {
+		if c.Conditions == nil {
+			return c.Client
+		}
+		return &collected{StaticPodOperatorClient: c.Client, collector: c.Conditions}
+	}
 	return []factory.Controller{
 		pass.WhileManaged(c.Client, time.Minute, node.NewNodeController(instance, c.Client, c.Nodes, c.Recorder, arbiters)).
 			WithInformers(resource, c.Nodes.Core().V1().Nodes().Informer()).ToController("NodeController", c.Recorder),
 		pass.WhileManaged(c.Client, time.Minute, staticpodstate.NewStaticPodStateController(
-			instance, namespace, staticPod, instance, operand, c.Client, excusedPods,
+			instance, namespace, staticPod, instance, operand, reporter(), excusedPods,
 			versions{c.Versions, c.Source, c.LatestHasPod}, c.Recorder)).
 			WithInformers(resource, pods.Informer()).ToController("StaticPodStateController", withoutTransitions{c.Recorder}),
 		pass.WhileManaged(c.Client, time.Minute, installerstate.NewInstallerStateController(
-			instance, operand, cachedPods, c.Kubernetes.CoreV1(), c.Client, namespace, c.Recorder)).
+			instance, operand, cachedPods, c.Kubernetes.CoreV1(), reporter(), namespace, c.Recorder)).
 			WithBareInformers(resource, pods.Informer()).ToController("InstallerStateController", c.Recorder),
 		pass.WhileManaged(c.Client, time.Minute, missingstaticpodcontroller.New(
 			c.Client, operand, c.Recorder, namespace, staticPod, instance, c.Infrastructures)).
