@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
+	"k8s.io/utils/clock"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -19,6 +20,8 @@ const (
 	// claimAnnotation has the identity of the last operator process that has claimed an object.
 	claimAnnotation = "etcd.openshift.io/claimed-by"
 	claimTimeout    = 5 * time.Second
+	// lateWriteLimit is how long a write of the previous process can be on its way, like an open call (rule R10.6).
+	lateWriteLimit = 2 * time.Minute
 )
 
 // claim gives the budget, the guards and the record of open calls a new resourceVersion before this process relies on
@@ -28,13 +31,19 @@ type claim struct {
 	kube     kubernetes.Interface
 	identity string
 	mayWrite func(context.Context) error
-	done     bool
+	clock    clock.PassiveClock
+	// began is the time of the first attempt.
+	began time.Time
+	done  bool
 }
 
 // Observe implements pass.Observer.
 func (c *claim) Observe(ctx context.Context) observe.Observation {
 	if c.done {
 		return c.Observer.Observe(ctx)
+	}
+	if c.began.IsZero() {
+		c.began = c.clock.Now()
 	}
 	err := c.annotate(ctx)
 	seen := c.Observer.Observe(ctx)
@@ -55,8 +64,13 @@ func (c *claim) annotate(ctx context.Context) error {
 	}
 	var errs []error
 	note := func(_ any, err error) {
-		// An admission policy that refuses this write also refuses the predecessor's.
-		if !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) && !apierrors.IsInvalid(err) && !apierrors.IsBadRequest(err) {
+		// A role or an admission policy may refuse this write, and accept the predecessor's. To wait for ever would stop
+		// all repairs, so a refusal is waited out.
+		switch refused := apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err); {
+		case refused && c.clock.Since(c.began) < lateWriteLimit:
+			errs = append(errs, fmt.Errorf("%w; allow the operator to set the %s annotation, or it waits until %s",
+				err, claimAnnotation, c.began.Add(lateWriteLimit).UTC().Format(time.RFC3339)))
+		case !refused && !apierrors.IsNotFound(err):
 			errs = append(errs, err)
 		}
 	}

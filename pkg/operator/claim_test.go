@@ -4,14 +4,19 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/kubernetes/fake"
 	kubetesting "k8s.io/client-go/testing"
+	"k8s.io/utils/clock"
+	testclock "k8s.io/utils/clock/testing"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -35,7 +40,7 @@ func TestNothingIsKnownOfLateWritesUntilAllIsClaimed(t *testing.T) {
 		patched = append(patched, action.(kubetesting.PatchAction).GetName())
 		return fails != nil && action.GetResource().Resource == "pods", nil, fails
 	})
-	c := &claim{Observer: seesNothing{}, kube: kube, identity: "me", mayWrite: func(context.Context) error { return unmanaged }}
+	c := &claim{Observer: seesNothing{}, kube: kube, identity: "me", clock: clock.RealClock{}, mayWrite: func(context.Context) error { return unmanaged }}
 	all := []string{"etcd-guard-pdb", observe.OpenCallsName, "etcd-guard-a"}
 	for _, step := range []struct {
 		about            string
@@ -53,6 +58,32 @@ func TestNothingIsKnownOfLateWritesUntilAllIsClaimed(t *testing.T) {
 		seen := c.Observe(t.Context())
 		if !slices.Equal(patched, step.patched) || seen.Snapshot.OpenCallsUnknown != step.unknown || len(seen.Faults) != step.faults {
 			t.Errorf("%s: patched %q, unknown: %t, faults %v", step.about, patched, seen.Snapshot.OpenCallsUnknown, seen.Faults)
+		}
+	}
+}
+
+// R10.8
+func TestARefusedClaimIsReportedAndWaitedOut(t *testing.T) {
+	for _, refusal := range []error{
+		apierrors.NewForbidden(policyv1.Resource("poddisruptionbudgets"), "etcd-guard-pdb", errors.New("may not patch")),
+		apierrors.NewInvalid(policyv1.SchemeGroupVersion.WithKind("PodDisruptionBudget").GroupKind(), "etcd-guard-pdb", nil),
+		apierrors.NewBadRequest("a webhook denies annotations"),
+	} {
+		kube, now := fake.NewClientset(), testclock.NewFakeClock(time.Unix(1, 0))
+		kube.PrependReactor("patch", "poddisruptionbudgets", func(kubetesting.Action) (bool, runtime.Object, error) {
+			return true, nil, refusal
+		})
+		c := &claim{Observer: seesNothing{}, kube: kube, clock: now, mayWrite: func(context.Context) error { return nil }}
+		for _, step := range []time.Duration{0, lateWriteLimit - time.Second} {
+			now.Step(step)
+			seen := c.Observe(t.Context())
+			if !seen.Snapshot.OpenCallsUnknown || len(seen.Faults) != 1 || !strings.Contains(seen.Faults[0].Error(), claimAnnotation) {
+				t.Errorf("%v, after %s: unknown: %t, faults %v", refusal, step, seen.Snapshot.OpenCallsUnknown, seen.Faults)
+			}
+		}
+		now.Step(time.Second)
+		if seen := c.Observe(t.Context()); seen.Snapshot.OpenCallsUnknown || len(seen.Faults) > 0 {
+			t.Errorf("%v, in the end: unknown: %t, faults %v", refusal, seen.Snapshot.OpenCallsUnknown, seen.Faults)
 		}
 	}
 }

@@ -125,45 +125,92 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		record = file
 	}
 
-	guards, strips, defragmentations := guard.NewGuards(settings.OperatorImage), hook.NewStrips(cc.Clock), defrag.NewMemory(cc.Clock)
-	observer := live.New(live.Config{
-		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
-		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: guards.Outdated,
-		AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles, new(serve.ProberHistory)),
-	})
-	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
-	comparisons := compare.NewMemory(cc.Clock, operand.ConfigMapLister().ConfigMaps(operandNamespace), operand.PodLister().Pods(operandNamespace))
-	shared := &pass.Operator{
-		Etcd: etcd, Recorder: cc.EventRecorder, Clock: cc.Clock,
-		Cached:        operand.ConfigMapLister().ConfigMaps(operandNamespace),
-		CallRecord:    c.kube.CoreV1().ConfigMaps(operandNamespace),
-		MachineEvents: pass.NewMachineEvents(context.WithoutCancel(ctx), c.kube.CoreV1(), cc.EventRecorder.ComponentName()),
-	}
-	claimed := &claim{Observer: observer, kube: c.kube, identity: settings.Identity, mayWrite: shared.MayWrite}
-	loop := pass.NewLoop(pass.LoopConfig{
-		Observer: restored.Observer(claimed, etcd, c.kube.CoreV1()), Clock: cc.Clock, Record: record,
-		AddFacts: []func(*facts.Snapshot){
-			strips.AddFacts, func(s *facts.Snapshot) { installer.AddFacts(s, operand.SecretLister()) }, defragmentations.AddFacts, comparisons.AddFacts,
-			new(installer.MissingPods).AddFacts, hedging.see,
-			func(s *facts.Snapshot) { certs.AddFacts(s, operand.ConfigMapLister()) },
-			func(s *facts.Snapshot) { leader.AddFacts(s, operand.ConfigMapLister().ConfigMaps(operandNamespace)) },
-		},
-	})
-	conditions := pass.NewStatus(c.etcd, loop, c.patchStatus)
-	shared.Source, shared.Client = loop, conditions
+	p := newParts(ctx, cc, c, etcd, settings, record, hedging)
+	shared, loop := p.shared, p.loop
 	openShift := informersOf(c, "cluster")
 	versions := status.NewVersionGetter()
 	versions.SetVersion("raw-internal", settings.OperatorVersion)
-	controllers := append(operandControllers(ctx, shared, c, etcd, settings, operand, openShift, versions),
-		libraryControllers(ctx, cc, c, loop, openShift, versions)...)
-	fresh := leaseReader(cc, c.kube.CoordinationV1(), settings).Fresh
+	controllers := slices.Concat(
+		operandControllers(ctx, shared, c, etcd, settings, p.operand, openShift, versions),
+		libraryControllers(ctx, cc, c, loop, openShift, versions),
+		memberControllers(cc, c, etcd, settings, p))
+	legacyregistry.CustomMustRegister(metrics.New(loop, shared.Cached))
+
+	// Informers are started after all controllers have asked for theirs.
+	c.etcdInformers.Start(ctx.Done())
+	openShift.Start(ctx.Done())
+	p.observer.Start(ctx)
+	settings.Health.Watch(loop)
+	go p.conditions.Run(ctx)
+	runAll(ctx, p.observer, loop, controllers)
+	if cause := context.Cause(ctx); errors.Is(cause, ErrRestored) || errors.Is(cause, lease.ErrDeposed) {
+		return cause
+	}
+	return nil
+}
+
+// parts are the loop, and what it shares with controllers.
+type parts struct {
+	observer   *live.Observer
+	loop       *pass.Loop
+	conditions *pass.Status
+	shared     *pass.Operator
+	operand    v1helpers.KubeInformersForNamespaces
+
+	// Each of these belongs to one controller, and tells passes what that remembers.
+	guards           *guard.Guards
+	strips           *hook.Strips
+	defragmentations *defrag.Memory
+	comparisons      *compare.Memory
+}
+
+// newParts starts nothing.
+func newParts(ctx context.Context, cc *controllercmd.ControllerContext, c clients, etcd *etcdclient.Client, settings Settings,
+	record io.Writer, hedging *hedge) *parts {
+	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
+	configMaps := operand.ConfigMapLister().ConfigMaps(operandNamespace)
+	p := &parts{
+		operand: operand, guards: guard.NewGuards(settings.OperatorImage), strips: hook.NewStrips(cc.Clock),
+		defragmentations: defrag.NewMemory(cc.Clock),
+		comparisons:      compare.NewMemory(cc.Clock, configMaps, operand.PodLister().Pods(operandNamespace)),
+	}
+	p.observer = live.New(live.Config{
+		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
+		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: p.guards.Outdated,
+		AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles, new(serve.ProberHistory)),
+	})
+	p.shared = &pass.Operator{
+		Etcd: etcd, Recorder: cc.EventRecorder, Clock: cc.Clock,
+		Cached:        configMaps,
+		CallRecord:    c.kube.CoreV1().ConfigMaps(operandNamespace),
+		MachineEvents: pass.NewMachineEvents(context.WithoutCancel(ctx), c.kube.CoreV1(), cc.EventRecorder.ComponentName()),
+	}
+	claimed := &claim{Observer: p.observer, kube: c.kube, identity: settings.Identity, mayWrite: p.shared.MayWrite, clock: cc.Clock}
+	p.loop = pass.NewLoop(pass.LoopConfig{
+		Observer: restored.Observer(claimed, etcd, c.kube.CoreV1()), Clock: cc.Clock, Record: record,
+		AddFacts: []func(*facts.Snapshot){
+			p.strips.AddFacts, func(s *facts.Snapshot) { installer.AddFacts(s, operand.SecretLister()) },
+			p.defragmentations.AddFacts, p.comparisons.AddFacts, new(installer.MissingPods).AddFacts, hedging.see,
+			func(s *facts.Snapshot) { certs.AddFacts(s, operand.ConfigMapLister()) },
+			func(s *facts.Snapshot) { leader.AddFacts(s, configMaps) },
+		},
+	})
+	p.conditions = pass.NewStatus(c.etcd, p.loop, c.patchStatus)
+	p.shared.Source, p.shared.Client = p.loop, p.conditions
+	return p
+}
+
+// memberControllers returns the controllers that change, protect and report etcd's members.
+func memberControllers(cc *controllercmd.ControllerContext, c clients, etcd *etcdclient.Client, settings Settings,
+	p *parts) (controllers []factory.Controller) {
+	shared, fresh := p.shared, leaseReader(cc, c.kube.CoordinationV1(), settings).Fresh
 	for _, controller := range []pass.Controller{
-		hook.NewWithClusterAPI(shared, c.machine.MachineV1beta1(), c.dynamic, strips),
-		guard.New(shared, c.kube, guards),
+		hook.NewWithClusterAPI(shared, c.machine.MachineV1beta1(), c.dynamic, p.strips),
+		guard.New(shared, c.kube, p.guards),
 		changes.New(shared, etcd, fresh),
-		defrag.New(shared, etcd, c.kube.CoreV1(), fresh, defragmentations),
+		defrag.New(shared, etcd, c.kube.CoreV1(), fresh, p.defragmentations),
 		leader.New(shared, etcd, c.kube.CoreV1(), fresh),
-		compare.New(shared, etcd, comparisons),
+		compare.New(shared, etcd, p.comparisons),
 		endpoints.New(shared, c.kube.CoreV1()),
 		stockConditions(),
 		delayedBootstrap(shared, c.kube.CoreV1()),
@@ -179,20 +226,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	} {
 		controllers = append(controllers, pass.New(shared, controller))
 	}
-
-	legacyregistry.CustomMustRegister(metrics.New(loop, shared.Cached))
-
-	// Informers are started after all controllers have asked for theirs.
-	c.etcdInformers.Start(ctx.Done())
-	openShift.Start(ctx.Done())
-	observer.Start(ctx)
-	settings.Health.Watch(loop)
-	go conditions.Run(ctx)
-	runAll(ctx, observer, loop, controllers)
-	if cause := context.Cause(ctx); errors.Is(cause, ErrRestored) || errors.Is(cause, lease.ErrDeposed) {
-		return cause
-	}
-	return nil
+	return controllers
 }
 
 // libraryControllers returns the controllers that every OpenShift operator has.
@@ -216,17 +250,17 @@ func openRecord(path string) (*os.File, error) {
 
 // runAll returns when the loop and all controllers have ended.
 func runAll(ctx context.Context, observer *live.Observer, loop *pass.Loop, controllers []factory.Controller) {
-	var parts sync.WaitGroup
-	parts.Go(func() {
+	var running sync.WaitGroup
+	running.Go(func() {
 		limited, cancel := context.WithTimeout(ctx, startLimit)
 		defer cancel()
 		observer.WaitForCaches(limited)
 		loop.Run(ctx)
 	})
 	for _, controller := range controllers {
-		parts.Go(func() { controller.Run(ctx, worker) })
+		running.Go(func() { controller.Run(ctx, worker) })
 	}
-	parts.Wait()
+	running.Wait()
 }
 
 // operandControllers returns the controllers that make etcd's pods and certificates and bring them to the nodes.
@@ -235,7 +269,7 @@ func operandControllers(ctx context.Context, shared *pass.Operator, c clients, e
 	nodes := informers.NewSharedInformerFactoryWithOptions(c.kube, resync, informers.WithTransform(trimNode))
 	pods := revisions.Config{
 		Kubernetes: c.kube, Client: c.etcd, Operand: operand, Nodes: nodes, Infrastructures: openShift.Config().V1().Infrastructures(),
-		Versions: versions, Source: shared.Source, Recorder: shared.Recorder,
+		Versions: versions, Source: shared.Source, Recorder: shared.Recorder, Conditions: shared.Client,
 		LatestHasPod: func(p *pass.Pass) bool { return targetconfig.InLatestRevision(p, shared.Cached, settings.EtcdImage) },
 	}
 	cached := operand.InformersFor(operandNamespace).Core().V1()
