@@ -122,6 +122,7 @@ spec:
     # Alerts name the node.
     - sourceLabels: [__meta_kubernetes_pod_node_name]
       targetLabel: node
+      action: replace
 ---
 # The same for clusters that keep only what alerts and telemetry need.
 apiVersion: monitoring.coreos.com/v1
@@ -155,6 +156,7 @@ spec:
     relabelings:
     - sourceLabels: [__meta_kubernetes_pod_node_name]
       targetLabel: node
+      action: replace
     metricRelabelings:
     - sourceLabels: [__name__]
       action: keep

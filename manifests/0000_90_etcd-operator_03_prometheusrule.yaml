@@ -30,7 +30,9 @@ spec:
           Bring back the members that do not answer. They are on
           {{ with query "max by (node) (up{job='etcd'}) == 0" | sortByLabel "node" }}{{ range $i, $s := . }}{{ if $i }}, {{ end }}node {{ $s.Labels.node }}{{ end }}{{ end }}.
           Do not delete their Machines, and do not restart the members that still run.
+          Unlike in the linked runbook, restore no backup while a host has intact data: if hosts are gone for good, run quorum-restore.sh.
         runbook: docs/alerts.md#etcdinsufficientmembers
+        runbook_url: https://github.com/openshift/runbooks/blob/master/alerts/cluster-etcd-operator/etcdInsufficientMembers.md
     - alert: etcdNoLeader
       expr: min by (node) (etcd_server_has_leader{job="etcd"}) == 0
       for: 1m
@@ -40,7 +42,9 @@ spec:
         description: >-
           Check whether node {{ $labels.node }} can reach port 2380 of the other control-plane nodes. If no member has a leader, bring back
           those that are down.
+          Unlike in the linked runbook, restore no backup while a host has intact data: if hosts are gone for good, run quorum-restore.sh.
         runbook: docs/alerts.md#etcdnoleader
+        runbook_url: https://github.com/openshift/runbooks/blob/master/alerts/cluster-etcd-operator/etcdNoLeader.md
     # A voter whose pod or Node is gone is no target any more. Only the operator still knows of it. The node of a member that was
     # replaced stays a target until it is gone, and nobody misses it while enough voters are healthy.
     - record: openshift_etcd:member_up
@@ -62,6 +66,7 @@ spec:
           Check whether node {{ $labels.node }} is Ready, and read the log of pod etcd-{{ $labels.node }} in openshift-etcd. Run oc etcd explain to
           see whether it is safe to replace the host. Until then, etcd may not survive the loss of another member.
         runbook: docs/alerts.md#etcdmembersdown
+        runbook_url: https://github.com/openshift/runbooks/blob/master/alerts/cluster-etcd-operator/etcdMembersDown.md
     # The operator reports only a link that has failed for a while between two members that run, so this waits for nothing, and
     # planned work excuses nothing. The error is no label, since each change of it would be a new alert.
     - alert: etcdPeerLinkBroken
@@ -100,7 +105,9 @@ spec:
           Do not restart, add or remove a member. Compare the list of
           {{ range $i, $s := query (printf "max by (node) (up{job='etcd'}) == 1 unless on (node) etcd_network_known_peers{job='etcd',Remote='%s'} == 1" $labels.Remote) | sortByLabel "node" }}{{ if $i }}, {{ end }}node {{ $s.Labels.node }}{{ end }},
           which does not have it, with those of the others.
+          Then replace the machines whose list is wrong, one at a time, and skip the manual steps of the linked guide.
         runbook: docs/alerts.md#etcdmemberlistsdiffer
+        runbook_url: https://etcd.io/docs/v3.6/op-guide/data_corruption/
     - alert: etcdDataDiffer
       expr: >-
         max by (deviation) (openshift_etcd_operator_voters_differ
@@ -111,7 +118,9 @@ spec:
         description: >-
           Copy a backup from each node to a safe place. If all other members are healthy and agree, remove the one that differs with etcdctl
           member remove. If etcdctl alarm list shows CORRUPT, disarm that afterwards. The member rejoins with the data of the others.
+          Skip the other steps of the linked guide: the operator moves the old data aside and re-adds the member.
         runbook: docs/alerts.md#etcddatadiffer
+        runbook_url: https://etcd.io/docs/v3.6/op-guide/data_corruption/
     - alert: etcdHighNumberOfFailedProposals
       expr: >-
         max by (node) (increase(etcd_server_proposals_failed_total{job="etcd"}[15m])) > 5
@@ -135,7 +144,9 @@ spec:
         description: >-
           Check what else uses the disk of node {{ $labels.node }}, and whether it is damaged. etcd needs a disk that syncs within 10 ms. Above
           one second, members miss heartbeats and hold elections.
+          Skip the etcdctl defrag of the linked runbook: the operator defragments one member at a time, when that is safe.
         runbook: docs/alerts.md#etcdhighfsyncdurations
+        runbook_url: https://github.com/openshift/runbooks/blob/master/alerts/cluster-etcd-operator/etcdHighFsyncDurations.md
     - alert: etcdHighFsyncDurations
       expr: histogram_quantile(0.99, sum by (node, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd"}[5m]))) > 1
       for: 10m
@@ -236,8 +247,11 @@ spec:
       labels: {severity: info, namespace: openshift-etcd}
       annotations: &quota
         summary: The database of etcd on node {{ $labels.node }} has {{ $value | humanizePercentage }} of its quota.
-        description: Delete unneeded objects. A full database rejects writes.
+        description: >-
+          Delete unneeded objects. A full database rejects writes.
+          Skip the etcdctl defrag of the linked runbook: the operator defragments one member at a time, when that is safe.
         runbook: docs/alerts.md#etcddatabasequotalowspace
+        runbook_url: https://github.com/openshift/runbooks/blob/master/alerts/cluster-etcd-operator/etcdDatabaseQuotaLowSpace.md
     - alert: etcdDatabaseQuotaLowSpace
       expr: max by (node) (etcd_mvcc_db_total_size_in_bytes{job="etcd"} / etcd_server_quota_backend_bytes{job="etcd"}) > 0.75
       for: 10m
@@ -370,7 +384,9 @@ spec:
         description: >-
           See the EtcdCertSignerControllerProgressing condition of the etcd resource, and follow its remedy now. When the CA expires, etcd
           members can no longer connect to each other.
+          Skip the manual rotation of the linked runbook: the operator rotates the CA once that remedy is applied.
         runbook: docs/alerts.md#etcdsignercaexpirationcritical
+        runbook_url: https://github.com/openshift/runbooks/blob/master/alerts/cluster-etcd-operator/etcdSignerCAExpirationCritical.md
     # A weekly window opens within eight days. Unlike `for`, the range is not reset when the operator's pod restarts.
     - alert: etcdHoldForgotten
       expr: >-

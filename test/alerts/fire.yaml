@@ -31,6 +31,7 @@ tests:
           Check whether node a is Ready, and read the log of pod etcd-a in openshift-etcd. Run oc etcd explain to see whether it is safe to
           replace the host. Until then, etcd may not survive the loss of another member.
         runbook: docs/alerts.md#etcdmembersdown
+        runbook_url: https://github.com/openshift/runbooks/blob/master/alerts/cluster-etcd-operator/etcdMembersDown.md
 
 - name: A host is lost while somebody works on another one for hours.
   interval: 1m
@@ -115,7 +116,9 @@ tests:
         description: >-
           Bring back the members that do not answer. They are on node a, node b. Do not delete their Machines, and do not restart the members
           that still run.
+          Unlike in the linked runbook, restore no backup while a host has intact data: if hosts are gone for good, run quorum-restore.sh.
         runbook: docs/alerts.md#etcdinsufficientmembers
+        runbook_url: https://github.com/openshift/runbooks/blob/master/alerts/cluster-etcd-operator/etcdInsufficientMembers.md
 
 - name: Prometheus does not find the members, though all is well.
   interval: 1m
@@ -313,7 +316,9 @@ tests:
         summary: Some members of etcd list member 3c, and others do not.
         description: >-
           Do not restart, add or remove a member. Compare the list of node b, which does not have it, with those of the others.
+          Then replace the machines whose list is wrong, one at a time, and skip the manual steps of the linked guide.
         runbook: docs/alerts.md#etcdmemberlistsdiffer
+        runbook_url: https://etcd.io/docs/v3.6/op-guide/data_corruption/
 
 - name: A link breaks in one direction during a rollout, its error changes, and it is repaired.
   interval: 1m

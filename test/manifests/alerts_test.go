@@ -76,9 +76,6 @@ func TestEachAlertSaysWhatToDo(t *testing.T) {
 		if r.Annotations["runbook"] != "docs/alerts.md#"+strings.ToLower(r.Alert) || !strings.Contains(page, "\n### "+r.Alert+"\n") {
 			t.Errorf("%s: docs/alerts.md has no such heading, or %q leads elsewhere", r.Alert, r.Annotations["runbook"])
 		}
-		if url, has := r.Annotations["runbook_url"]; has {
-			t.Errorf("%s links to %s, but the manual is not published; name its section in annotation runbook", r.Alert, url)
-		}
 		if !strings.Contains(faults, `alertname="`+r.Alert+`"`) {
 			t.Errorf("no fault in test/alerts fires %s", r.Alert)
 		}
