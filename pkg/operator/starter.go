@@ -88,7 +88,6 @@ var related = []configv1.ObjectReference{
 	{Resource: "namespaces", Name: "openshift-config-managed"},
 	{Resource: "namespaces", Name: "openshift-etcd-operator"},
 	{Resource: "namespaces", Name: "openshift-etcd"},
-	{Group: "machine.openshift.io", Resource: "controlplanemachinesets", Namespace: "openshift-machine-api", Name: "cluster"},
 }
 
 // Run runs the operator until ctx ends, and returns when all of its parts have ended. The caller holds the lease. Errors:
@@ -215,7 +214,7 @@ func memberControllers(cc *controllercmd.ControllerContext, c clients, etcd *etc
 		stockConditions(),
 		delayedBootstrap(shared, c.kube.CoreV1()),
 		members.New(shared, c.kube.CoreV1()),
-		ownDeployment(shared, c.kube.AppsV1().Deployments(cc.OperatorNamespace), settings.OperatorImage),
+		ownDeployment(shared, c.kube.AppsV1().Deployments(cc.OperatorNamespace), settings.Environment),
 		size.New(),
 		holds.New(),
 		restored.New(shared, c.kube.CoreV1()),
@@ -382,9 +381,10 @@ func requeueOnConflict(err error) error {
 }
 
 // relatedMachines refers to every control-plane Machine, so that must-gather collects those and no worker's; known is
-// false while they are not all known.
+// false while they are not all known. It adds the ControlPlaneMachineSet if that exists: `oc adm inspect` fails for a
+// related object that does not.
 func relatedMachines(p *pass.Pass) (known bool, references []configv1.ObjectReference) {
-	if p == nil || !p.Snapshot.MachineList.Holds() {
+	if p == nil || p.Snapshot.MachineList == facts.Unknown {
 		return false, nil
 	}
 	for _, m := range p.Snapshot.Machines {
@@ -402,6 +402,11 @@ func relatedMachines(p *pass.Pass) (known bool, references []configv1.ObjectRefe
 		}
 	}
 	slices.SortStableFunc(references, func(a, b configv1.ObjectReference) int { return strings.Compare(a.Name, b.Name) })
+	if p.Objects.ControlPlaneMachineSet.Exists.Holds() {
+		references = append(references, configv1.ObjectReference{
+			Group: "machine.openshift.io", Resource: "controlplanemachinesets", Namespace: "openshift-machine-api", Name: "cluster",
+		})
+	}
 	return true, references
 }
 

@@ -43,6 +43,21 @@ func TestMustGatherCollectsTheMachinesOfTheControlPlane(t *testing.T) {
 	}
 }
 
+func TestAControlPlaneMachineSetIsRelatedOnlyIfItExists(t *testing.T) {
+	for _, exists := range []facts.Fact{facts.True, facts.False} {
+		// Without the Machine API, the reference of an earlier release must go too.
+		p := pass.Pass{Decisions: decide.About(w.New(w.Facts(func(s *facts.Snapshot) { s.MachineList = exists })))}
+		p.Objects.ControlPlaneMachineSet.Exists = exists
+		known, got := relatedMachines(&p)
+		listed := slices.ContainsFunc(slices.Concat(related, got), func(r configv1.ObjectReference) bool {
+			return r.Resource == "controlplanemachinesets"
+		})
+		if !known || listed != exists.Holds() {
+			t.Errorf("exists: %v, known: %t, listed: %t", exists, known, listed)
+		}
+	}
+}
+
 func TestEveryMissingVariableIsNamed(t *testing.T) {
 	err := EnvironmentFrom(func(string) string { return "" }).check()
 	for _, name := range []string{"variable IMAGE", "OPERATOR_IMAGE ", "OPERATOR_IMAGE_VERSION", "OPERAND_IMAGE_VERSION"} {
