@@ -150,11 +150,11 @@ spec:
       periodSeconds: 10
       timeoutSeconds: 10
       failureThreshold: 90
+    # `oc rsh` enters it, and people write to /tmp. That cannot be an emptyDir: see the volumes.
     securityContext:
       seLinuxOptions: {type: spc_t}
       runAsUser: 0
       allowPrivilegeEscalation: false
-      readOnlyRootFilesystem: true
       capabilities: {drop: [ALL], add: [SYS_NICE]}
     volumeMounts:
     - *resources

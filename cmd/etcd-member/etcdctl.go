@@ -39,6 +39,11 @@ func runEtcdctl() error {
 			fmt.Fprintln(os.Stderr, err)
 		}
 		environment[endpointsName] = strings.Join(cluster.Endpoints, ",")
+		// Published procedures unset the variable to address one member. A snapshot needs that, and a defragmentation blocks
+		// each member that it reaches.
+		if slices.Contains(os.Args, "defrag") || slices.Contains(os.Args, "snapshot") {
+			environment[endpointsName] = local
+		}
 	}
 	return become(program, os.Args, environment)
 }

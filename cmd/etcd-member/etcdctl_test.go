@@ -50,6 +50,8 @@ func TestEtcdctlKnowsThePresentMembers(t *testing.T) {
 		want      string
 	}{
 		"without endpoints":               {image, []string{"endpoint", "status"}, "", members + " endpoint status"},
+		"a defragmentation":               {image, []string{"--command-timeout", "30s", "defrag"}, "", local + " --command-timeout 30s defrag"},
+		"a snapshot":                      {image, []string{"snapshot", "save", "x"}, "", local + " snapshot save x"},
 		"with endpoints as a flag":        {image, []string{"--endpoints", "x", "defrag"}, "", "--endpoints x defrag"},
 		"with endpoints in a variable":    {image, []string{"defrag"}, "https://192.0.2.9:2379", "https://192.0.2.9:2379 defrag"},
 		"where there is no other etcdctl": {bin, nil, "", "there is no other etcdctl in PATH"},

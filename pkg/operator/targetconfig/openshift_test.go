@@ -25,6 +25,9 @@ func TestEtcdctlWorksInTheContainerThatOcRshEnters(t *testing.T) {
 	pod := allPods(t)["pod.yaml"]
 	entered := containerNamed(t, pod, pod.Annotations["kubectl.kubernetes.io/default-container"])
 	model := containerNamed(t, pod, "etcdctl")
+	if readOnly := entered.SecurityContext.ReadOnlyRootFilesystem; readOnly != nil && *readOnly {
+		t.Error("etcdctl cannot save a snapshot in /tmp")
+	}
 	// The kubelet expands a variable only in those that follow it.
 	for i, want := range model.Env {
 		if got := entered.Env[i]; got.Name != want.Name || got.Value != want.Value {
