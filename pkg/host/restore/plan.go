@@ -2,6 +2,7 @@ package restore
 
 import (
 	"fmt"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -29,12 +30,27 @@ func (r *restoring) printLoss() {
 
 func roundUp(d time.Duration) time.Duration { return d.Truncate(time.Second) + time.Second }
 
+// noUndo takes the place of the promise to keep the previous data.
+const noUndo = "The data directory had no data, so nothing is kept for an undo."
+
+// previous says where the data from before the restore is.
+func (r *restoring) previous() string {
+	if r.empty {
+		return noUndo
+	}
+	return fmt.Sprintf("The previous data is in %s; undo-restore.sh rolls back to it.", filepath.Join(r.DataDirectory, r.next.Former))
+}
+
 // printPlan says what follows once the data is restored beside the present data.
 func (r *restoring) printPlan() {
-	fmt.Fprintf(r.Out, `1. etcd stops on this host. The current data moves to %s/%sTIME.
+	current := fmt.Sprintf("The current data moves to %s/%sTIME.", r.DataDirectory, start.BeforeRestore)
+	if r.empty {
+		current = noUndo
+	}
+	fmt.Fprintf(r.Out, `1. etcd stops on this host. %s
 2. The kubelet starts etcd as the only member of a new cluster, at revision %d. It serves about %s later.
    If etcd has been crashing, the kubelet first waits up to five minutes.
 3. The operator re-adds the other members. Each sets its data aside and gets a copy of %d MiB.
    If a host is gone for good, replace it afterwards with "oc etcd replace NODE".
-`, r.DataDirectory, start.BeforeRestore, r.first.MaxRevision, roundUp(r.startTook), r.size>>20+1)
+`, current, r.first.MaxRevision, roundUp(r.startTook), r.size>>20+1)
 }

@@ -82,6 +82,8 @@ type restoring struct {
 	address string
 	cluster start.Cluster
 	data    start.Data
+	// empty: this host has neither a WAL nor a database.
+	empty bool
 	// last is what the host recorded of revisions, and first where the restored data begin.
 	last, first start.Revision
 	// stored returns what the present database has, which takes long to read.
@@ -132,6 +134,11 @@ func Run(ctx context.Context, c Config) error {
 	if err := errors.Join(os.RemoveAll(work), os.RemoveAll(own)); err != nil {
 		return fmt.Errorf("nothing was changed: clean up after an earlier restore: %w", err)
 	}
+	if c.OneMember && r.rejoins(ctx) {
+		fmt.Fprintln(c.Out, "Nothing was restored, and the backup was not read: this host has no data, and the other members have quorum.\n"+
+			"The operator re-adds this member with their data, which is newer. To roll back the whole cluster, unset ETCD_ETCDCTL_RESTORE.")
+		return nil
+	}
 	began, claimed := c.Now(), false
 	phases := map[decide.Phase]func(context.Context) error{
 		decide.Copy: r.copy, decide.Confirm: r.confirm, decide.Recheck: r.recheck,
@@ -157,8 +164,7 @@ func Run(ctx context.Context, c Config) error {
 	if err := errors.Join(r.finish(), lock.Close(), c.End()); err != nil {
 		return fmt.Errorf("the data is restored, and etcd will start on it; do not restore on another host, and stop etcd here if it still has the old data: %w", err)
 	}
-	fmt.Fprintf(c.Out, "The restored data is in place. The previous data is in %s; undo-restore.sh rolls back to it.\nWaiting for etcd to start...\n",
-		filepath.Join(c.DataDirectory, r.next.Former))
+	fmt.Fprintf(c.Out, "The restored data is in place. %s\nWaiting for etcd to start...\n", r.previous())
 	if err := r.wait(ctx); err != nil {
 		return err
 	}
@@ -290,6 +296,7 @@ func (r *restoring) readHost(ctx context.Context) (err error) {
 		return contents
 	})
 	r.data, err = start.ReadData(r.DataDirectory)
+	r.empty = r.data.Condition == start.Empty && !files.Exists(start.DatabaseIn(r.DataDirectory))
 	return err
 }
 

@@ -1,12 +1,14 @@
 package restore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"syscall"
 	"time"
@@ -23,7 +25,7 @@ const (
 	progressEvery = 256 << 20
 )
 
-// unpack has etcdutl restore a snapshot into a data directory. An error has the last line of its output.
+// unpack has etcdutl restore a snapshot into a data directory. An error has the cause from its output.
 //
 // etcdutl syncs the whole database at the end, and the writes of the member would wait behind that. So the file is
 // synced while it grows.
@@ -45,8 +47,7 @@ func (r *restoring) unpack(ctx context.Context, snapshot, directory string, prog
 			if err == nil {
 				return unwritten
 			}
-			lines := strings.Split(strings.TrimSpace(output.String()), "\n")
-			return errors.Join(ctx.Err(), fmt.Errorf("%s (%w)", lines[len(lines)-1], err))
+			return errors.Join(ctx.Err(), fmt.Errorf("%s (%w)", causeIn(output.String()), err))
 		case <-time.After(checkEvery):
 		}
 		info, err := os.Stat(start.DatabaseIn(directory))
@@ -61,4 +62,13 @@ func (r *restoring) unpack(ctx context.Context, snapshot, directory string, prog
 		}
 		written = info.Size()
 	}
+}
+
+// crash matches the line before a stack trace: that of Go's runtime, or of etcdutl's logger in either format.
+var crash = regexp.MustCompile(`(?m)^(panic: |fatal error: |\S+\t(panic|fatal)\t|\{"level":"(panic|fatal)").*`)
+
+// causeIn returns the line of etcdutl's output that says why it failed.
+func causeIn(output string) string {
+	output = strings.TrimSpace(output)
+	return cmp.Or(crash.FindString(output), output[strings.LastIndexByte(output, '\n')+1:])
 }
