@@ -70,6 +70,7 @@ func New(in Input) Explanation {
 		PodTroubles: b.podTroubles(), Members: b.members(), Refused: b.refused(), Warnings: b.warnings(), Conditions: b.conditions(), Urgent: b.urgent(),
 		Holds: b.holds(), BrokenLinks: brokenLinks(b.view), Restore: b.restore(),
 		Diagnosis: in.Diagnosis, StockOperator: in.StockOperator,
+		OperatorUnknown: in.StockOperator && !showsOperator(&in.Objects),
 	}
 	if in.Snapshot.ClusterID != 0 {
 		e.ClusterID = Text(strconv.FormatUint(in.Snapshot.ClusterID, 16))

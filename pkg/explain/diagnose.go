@@ -37,6 +37,11 @@ func StockInCharge(o *observe.Objects) bool {
 	return !ours || HandedBack(o)
 }
 
+// showsOperator reports whether anything was read that tells the two operators apart.
+func showsOperator(o *observe.Objects) bool {
+	return o.Etcd.Exists.Holds() || slices.ContainsFunc(o.Pods.Items, func(p corev1.Pod) bool { return p.Labels["app"] == "etcd" })
+}
+
 // etcdCondition returns a condition of the etcd resource, or nil. Importing library-go's helper would add every Kubernetes
 // client and informer to the plugin.
 func etcdCondition(o *observe.Objects, name string) *operatorv1.OperatorCondition {

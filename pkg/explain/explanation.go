@@ -79,6 +79,8 @@ type Explanation struct {
 	Diagnosis *diagnosis.Report `json:"diagnosis,omitempty"`
 	// StockOperator says that this operator does not run the cluster, so its decisions are what it would do after a takeover.
 	StockOperator bool `json:"stockOperator,omitempty"`
+	// OperatorUnknown says that StockOperator is only assumed, which gives the more cautious advice.
+	OperatorUnknown bool `json:"operatorUnknown,omitempty"`
 }
 
 // Condition is a condition of the etcd resource.

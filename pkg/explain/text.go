@@ -255,6 +255,10 @@ func (p *page) changes(e *Explanation, label string) {
 func (p *page) whyStopped(e *Explanation) (stopped bool) {
 	stopped = e.NotRunning() != ""
 	switch state := e.Facts.ManagementState; {
+	case e.OperatorUnknown:
+		stopped = true
+		p.say("UNKNOWN  ", "neither the etcd resource nor an etcd pod was read, so it is not known which operator runs this cluster. "+
+			"The rest is what this operator would do and advise")
 	case e.StockOperator:
 		stopped = true
 		p.say("STOCK    ", "as far as can be seen, the stock operator runs this cluster. "+

@@ -109,6 +109,9 @@ func (e *Explanation) rulesApply() bool {
 
 // ifOurs marks a section that describes this operator's rules while they are not in force.
 func (e *Explanation) ifOurs(title string) string {
+	if e.OperatorUnknown {
+		return title + " (if this operator runs the cluster)"
+	}
 	if e.StockOperator {
 		return title + " (as this operator would decide after a takeover)"
 	}
