@@ -50,10 +50,19 @@ func main() {
 
 func newExtension() *extension.Extension {
 	e := extension.NewExtension("openshift", "payload", "cluster-etcd-operator")
+	e.Source.Commit = version.Get()
+	// OpenShift's jobs name the suites of the stock operator, which are below operator/.
+	const suites = "openshift/cluster-etcd-operator/"
+	for _, name := range []string{"disruptive", "operator/disruptive"} {
+		e.AddSuite(extension.Suite{
+			Name: suites + name, Description: "Backs up, drains, restarts and replaces members.",
+			Parallelism: 1, ClusterStability: extension.ClusterStabilityDisruptive, TestTimeout: new(testTimeout),
+			Qualifiers: []string{`name.contains("[Disruptive]")`},
+		})
+	}
 	e.AddSuite(extension.Suite{
-		Name: "openshift/cluster-etcd-operator/disruptive", Description: "Backs up, drains, restarts and replaces members.",
-		Parallelism: 1, ClusterStability: extension.ClusterStabilityDisruptive, TestTimeout: new(testTimeout),
-		Qualifiers: []string{`name.contains("[Disruptive]")`},
+		Name: suites + "operator/parallel", Description: "Takes a backup, which disturbs no member.",
+		TestTimeout: new(testTimeout), Qualifiers: []string{`name.contains("cluster-etcd-operator takes a backup")`},
 	})
 	// The library's run-suite ignores a suite's Parallelism.
 	turn := make(chan struct{}, 1)
