@@ -58,7 +58,7 @@ func TestViolations(t *testing.T) {
 			p: Package{Path: "cmd/oc-etcd", Imports: []string{ourPath("cmd/oc-etcd/sub"), ourPath("cmd/cli/explain"), ourPath("pkg/explain"), ourPath("internal/unpack")}},
 		},
 		"internal may not import pkg or cmd": {
-			p: Package{Path: "internal/unpack", Imports: []string{ourPath("cmd/cli/command"), ourPath("internal/ports"), ourPath("pkg/observe")}},
+			p: Package{Path: "internal/unpack", Imports: []string{ourPath("cmd/cli/command"), ourPath("internal/progress"), ourPath("pkg/observe")}},
 			want: []string{
 				"internal/unpack imports " + ourPath("cmd/cli/command") + ": imports go from",
 				"internal/unpack imports " + ourPath("pkg/observe") + ": imports go from",
@@ -279,7 +279,7 @@ func TestViolations(t *testing.T) {
 }
 
 func TestAPackageWithoutACommentIsReported(t *testing.T) {
-	for _, p := range []string{"pkg/observe", "cmd/cluster-etcd-operator", "internal/ports", "hack/gendocs", "test/exhaustive", "bindata"} {
+	for _, p := range []string{"pkg/observe", "cmd/cluster-etcd-operator", "internal/progress", "hack/gendocs", "test/exhaustive", "bindata"} {
 		got := Violations(rules, []Package{{Path: p}})
 		if len(got) != 1 || !strings.HasPrefix(got[0], p+" has no package comment in doc.go") {
 			t.Errorf("%s: got %q", p, got)

@@ -10,8 +10,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/openshift/cluster-etcd-operator/internal/ports"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/ports"
 )
 
 // stopTimeout is how long etcd may take to stop before it is killed.

@@ -15,9 +15,9 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/openshift/cluster-etcd-operator/internal/ports"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/ports"
 )
 
 // pause is the time between two questions whether etcd serves.

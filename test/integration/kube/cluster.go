@@ -28,7 +28,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/yaml"
 
-	"github.com/openshift/cluster-etcd-operator/internal/ports"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/ports"
 	"github.com/openshift/cluster-etcd-operator/test/integration/process"
 )
 

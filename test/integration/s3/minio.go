@@ -11,7 +11,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
-	"github.com/openshift/cluster-etcd-operator/internal/ports"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/ports"
 	"github.com/openshift/cluster-etcd-operator/test/integration/process"
 )
 

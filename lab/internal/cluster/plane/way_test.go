@@ -6,7 +6,7 @@ import (
 	"net"
 	"testing"
 
-	"github.com/openshift/cluster-etcd-operator/internal/ports"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/ports"
 )
 
 // echo answers each line with itself.
