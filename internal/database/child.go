@@ -21,6 +21,9 @@ import (
 // checks the whole file and sends all buckets.
 const bucketVariable = "ETCD_MEMBER_READ_BUCKET"
 
+// allButKey is a value of bucketVariable.
+const allButKey = "!key"
+
 // The exit codes of the child. Go's runtime also exits with exitDamaged after a panic or a fault.
 const (
 	exitDamaged = iota + 2
@@ -78,7 +81,7 @@ func send(only string) error {
 		if bucket == nil {
 			return fmt.Errorf("%.40q is not a bucket", name)
 		}
-		if only != "" && only != string(name) {
+		if only != "" && only != string(name) && (only != allButKey || string(name) == "key") {
 			return nil
 		}
 		return sendBucket(out, name, bucket)

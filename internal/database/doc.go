@@ -7,5 +7,6 @@
 //	child.go   the child: the only code that reads through bbolt
 //	schema.go  what etcd stores in the buckets, and whether that is intact
 //	hash.go    the hash by which members compare their data
-//	members.go the member list, and the only write: new peer URLs
+//	members.go the member list, and new peer URLs
+//	derive.go  writes a snapshot with other keys
 package database

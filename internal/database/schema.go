@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"regexp"
 	"strconv"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -22,6 +23,8 @@ type Change struct {
 	mvccpb.KeyValue
 	Revision int64
 	Deleted  bool
+	// The journal knows that it was made between Since and Time. They are zero in a database.
+	Since, Time time.Time
 }
 
 // ParseChange decodes an entry of the bucket "key".

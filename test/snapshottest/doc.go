@@ -1,2 +1,2 @@
-// Package snapshottest writes etcd snapshots for tests. test/integration/recover reads those of a real etcd.
+// Package snapshottest writes etcd snapshots and journals for tests. test/integration/recover reads those of a real etcd.
 package snapshottest
