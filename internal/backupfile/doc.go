@@ -8,5 +8,8 @@
 //	unpack.go   removes encryption, compression, tar and zip
 //	check.go    the hashes, the database and the manifest
 //	archive.go  the archive of static pods, and the encryption keys in it
+//	shelf.go    where backups lie with their journal: a directory, the hosts or the bucket
+//	past.go     chooses and fetches what leads to a moment
+//	moment.go   makes an ordinary backup of that moment
 //	list.go     the list of backups that commands print
 package backupfile

@@ -54,6 +54,7 @@ type Manifest struct {
 	Doubt, Cluster string
 	Revision       int64
 	Keys           int
+	MissingKeys    []string
 	Files          map[string]File
 	// JSON is the whole manifest.
 	JSON []byte `json:"-"`

@@ -10,6 +10,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 )
 
@@ -31,6 +32,10 @@ type List struct {
 	Backups []Entry `json:"backups"`
 	// Proved are the hourly backups that have passed a test restore, including those that were deleted since.
 	Proved []ID `json:"proved,omitempty"`
+	// Restorable are the times that the journal can go back to.
+	Restorable []journal.Span `json:"restorable,omitempty"`
+	// Segments are those of a host's journal. Merge leaves them out.
+	Segments []journal.Segment `json:"segments,omitempty"`
 	// Problems say what is missing from the list.
 	Problems []string `json:"problems,omitempty"`
 }
@@ -49,6 +54,9 @@ type Entry struct {
 	Location string `json:"location"`
 	Bytes    int64  `json:"bytes"`
 	Proved   bool   `json:"proved"`
+	// Cluster, etcd's ID, and Revision are set for a backup on a host that has a manifest.
+	Cluster  string `json:"cluster,omitempty"`
+	Revision int64  `json:"revision,omitempty"`
 	// Stale means that the member was stopped, cut off, corrupt or outvoted.
 	Stale bool `json:"stale,omitempty"`
 	// LacksKeys and Deleted are as in offsite.Copy.
@@ -72,6 +80,7 @@ func Merge(lists ...List) List {
 	for _, l := range lists {
 		all.Backups = append(all.Backups, l.Backups...)
 		all.Proved = append(all.Proved, l.Proved...)
+		all.Restorable = append(all.Restorable, l.Restorable...)
 		all.Problems = append(all.Problems, l.Problems...)
 	}
 	for i := range all.Backups {
@@ -83,6 +92,21 @@ func Merge(lists ...List) List {
 	}
 	slices.SortFunc(all.Backups, order)
 	all.Backups = slices.CompactFunc(all.Backups, func(a, b Entry) bool { return order(a, b) == 0 })
+	// Each host reports the bucket, and the one that has uploaded last knows most.
+	slices.SortFunc(all.Restorable, func(a, b journal.Span) int {
+		return cmp.Or(cmp.Compare(a.Location, b.Location), b.From.Compare(a.From), b.To.Compare(a.To))
+	})
+	all.Restorable = slices.CompactFunc(all.Restorable, func(a, b journal.Span) bool { return a.Location == b.Location && a.From.Equal(b.From) })
+	return all
+}
+
+// Bases returns the backups that a replay may begin with.
+func (l List) Bases() (all []journal.Base) {
+	for _, e := range l.Backups {
+		if !e.Stale {
+			all = append(all, journal.Base{Cluster: e.Cluster, Revision: e.Revision, Time: e.Time})
+		}
+	}
 	return all
 }
 
@@ -106,6 +130,13 @@ func (l List) Print(to io.Writer, now time.Time) error {
 		}
 		fmt.Fprintf(table, "%s\t%.1f MiB\t%s\t%s\t%s\t%s\n",
 			ago(now.Sub(b.Time)), float64(b.Bytes)/(1<<20), escape(b.Node), escape(kind), proved, escape(b.Location))
+	}
+	if len(l.Restorable) > 0 {
+		fmt.Fprintln(table, "\nThe journal can restore each second, with --at:\nFROM\tTO\tWHERE")
+	}
+	for _, span := range l.Restorable {
+		from, to := span.Text()
+		fmt.Fprintf(table, "%s\t%s\t%s\n", from, to, escape(span.Location))
 	}
 	for _, problem := range l.Problems {
 		fmt.Fprintln(table, "WARNING:", escape(problem))

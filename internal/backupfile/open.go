@@ -11,6 +11,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 )
@@ -18,6 +19,10 @@ import (
 // Options say how a backup is opened.
 type Options struct {
 	offsite.Options
+	// At, if set, is the moment for which Open makes a backup, from an earlier one and the journal.
+	At journal.Target
+	// Hosts are asked for those if the location is empty.
+	Hosts Shelf
 	// Scratch makes an empty private directory, and is called only if one is needed. The default is one in TMPDIR.
 	Scratch func() (directory string, remove func(), err error)
 }
@@ -29,24 +34,36 @@ type Backup struct {
 	Origin string
 	// Database is the path of the snapshot's plain form, once Check or Read has returned without an error.
 	Database string
+	// Replayed means that it was made with the journal. Its member list is that of the backup before.
+	Replayed bool
 
 	options    Options
 	identities func() ([]age.Identity, error)
 	scratch    string
 	remove     func()
+	// journal: segments are unpacked too.
+	journal bool
 }
 
 // Open opens a directory, a file or an s3:// address. The caller closes the Backup.
 func Open(ctx context.Context, location string, o Options) (*Backup, error) {
-	if o.Progress = cmp.Or(o.Progress, io.Discard); o.Scratch == nil {
-		o.Scratch = func() (string, func(), error) { return temporary(ctx) }
+	b := newBackup(ctx, o)
+	find := b.find
+	if o.At != (journal.Target{}) {
+		find = b.findMoment
 	}
-	b := &Backup{options: o, identities: sync.OnceValues(o.Identities)}
-	if err := b.find(ctx, location); err != nil {
+	if err := find(ctx, location); err != nil {
 		b.Close()
 		return nil, err
 	}
 	return b, nil
+}
+
+func newBackup(ctx context.Context, o Options) *Backup {
+	if o.Progress = cmp.Or(o.Progress, io.Discard); o.Scratch == nil {
+		o.Scratch = func() (string, func(), error) { return temporary(ctx) }
+	}
+	return &Backup{options: o, identities: sync.OnceValues(o.Identities)}
 }
 
 // temporary also removes its directory as soon as ctx is canceled, since the caller may be blocked.

@@ -11,9 +11,11 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"strings"
 
 	"filippo.io/age"
 
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/internal/progress"
@@ -137,7 +139,8 @@ func (x *extraction) take(f *unpack.File) error {
 	switch {
 	case name == offsite.SignatureFile:
 		fmt.Fprintln(x.options.Progress, "WARNING: this off-site copy was decrypted or renamed, so its signature is not checked.")
-	case snapshotName.MatchString(name) || archiveName.MatchString(name) || manifestName.MatchString(name):
+	case snapshotName.MatchString(name) || archiveName.MatchString(name) || manifestName.MatchString(name),
+		x.journal && strings.HasSuffix(name, journal.Suffix):
 		in, err := f.Raw()
 		if errors.Is(err, unpack.ErrNotFile) {
 			fmt.Fprintf(x.options.Progress, "WARNING: %s in the archive is a link, and is ignored.\n", source)

@@ -18,15 +18,19 @@ import (
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
+
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 )
 
 const (
 	copyFormat    = "etcd-offsite-copy/v1"
 	receiptFormat = "etcd-offsite-receipt/v1"
+	pieceFormat   = "etcd-offsite-journal/v1"
+	slotFormat    = "etcd-offsite-journal-receipt/v1"
 
 	// SignatureFile comes first in a copy, so that a forged one is refused before anything is unpacked.
 	SignatureFile = "signature.json"
-	// maxSignatureBytes is far more than a statement about three files takes.
+	// maxSignatureBytes is more than a statement about maxSegments files takes.
 	maxSignatureBytes = 64 << 10
 	window            = 4 << 20
 )
@@ -53,6 +57,10 @@ type statement struct {
 	// Cluster, etcd's ID, and Recipients, a hash of the public keys, are in a receipt.
 	Cluster    string `json:"cluster,omitempty"`
 	Recipients string `json:"recipients,omitempty"`
+	// Revision is in the receipt of a copy. Segments and Since are in that of a piece of the journal, as in Piece.
+	Revision int64             `json:"revision,omitempty"`
+	Segments []journal.Segment `json:"segments,omitempty"`
+	Since    time.Time         `json:"since,omitzero"`
 }
 
 type envelope struct {
@@ -131,7 +139,7 @@ func (f File) copy(to io.Writer, content io.Reader) error {
 }
 
 // unpack writes the files of a copy into a directory. accept is called before the first one.
-func unpack(from io.Reader, directory string, identities []age.Identity, keys []string, accept func(statement) error) error {
+func unpack(from io.Reader, format, directory string, identities []age.Identity, keys []string, accept func(statement) error) error {
 	decrypted, err := age.Decrypt(from, identities...)
 	if _, ok := errors.AsType[*age.NoIdentityMatchError](err); ok {
 		return errors.New("it was not encrypted for this private key: use the key of one of the recipients of that time")
@@ -148,7 +156,7 @@ func unpack(from io.Reader, directory string, identities []age.Identity, keys []
 	if _, err := archive.Next(); err != nil {
 		return damaged(err)
 	}
-	s, err := readStatement(damageReader{archive}, copyFormat, keys)
+	s, err := readStatement(damageReader{archive}, format, keys)
 	if err != nil {
 		return err
 	}

@@ -10,4 +10,6 @@
 //	rollback.go  how the operator learns that a restore has rolled back the Secret
 //	list.go      finds the copies in a bucket
 //	fetch.go     downloads, decrypts and verifies a copy
+//	journal.go   uploads the journal in pieces
+//	bucket.go    finds and fetches those
 package offsite

@@ -123,7 +123,7 @@ func Fetch(ctx context.Context, location, directory string, o Options) (string, 
 	defer from.close()
 	fmt.Fprintf(o.Progress, "Fetching %q (%.1f MiB)...\n", from.location, float64(from.size)/(1<<20))
 	from.ctx, from.progress = ctx, o.Progress
-	err = unpack(from, directory, identities, keys, func(s statement) error { return o.accept(s, from.location) })
+	err = unpack(from, copyFormat, directory, identities, keys, func(s statement) error { return o.accept(s, from.location) })
 	if err != nil {
 		// If the transfer failed, the copy itself may be intact.
 		return "", settings.redact(fmt.Errorf("fetch %s: %w", from.location, cmp.Or(from.err, err)))
@@ -159,6 +159,10 @@ func (o Options) accept(s statement, location string) error {
 	} else {
 		fmt.Fprintf(o.Progress, "Its signature is valid for %s.\n", s.Object)
 	}
+	return o.checkSpace(s)
+}
+
+func (o Options) checkSpace(s statement) error {
 	if o.CheckSpace == nil {
 		return nil
 	}
@@ -225,16 +229,9 @@ func (o Options) openSource(ctx context.Context, location string, settings Setti
 		store.Close()
 		return nil, err
 	}
-	// The current version is taken if the credentials cannot list the others.
-	version := ""
-	if found, _ := store.originals(ctx, key, true); len(found) == 1 && found[0].Key == key && !found[0].IsLatest {
-		version = found[0].VersionID
+	object, hidden, err := store.downloadOriginal(ctx, key)
+	if hidden {
 		fmt.Fprintln(o.Progress, "WARNING: this copy was deleted or overwritten in the bucket, so its first version is taken.")
-	}
-	object, err := store.download(ctx, key, version)
-	if isMissing(err) {
-		err = fmt.Errorf("%w; to fetch a copy that was deleted from a locked bucket, use credentials that allow "+
-			"s3:ListBucketVersions and s3:GetObjectVersion", settings.redact(err))
 	}
 	if err != nil {
 		store.Close()
@@ -244,6 +241,19 @@ func (o Options) openSource(ctx context.Context, location string, settings Setti
 		_ = object.Close()
 		store.Close()
 	}}, nil
+}
+
+// downloadOriginal takes the first version of an object, or the current one if the credentials cannot list the others.
+func (s *Store) downloadOriginal(ctx context.Context, key string) (object *download, hidden bool, err error) {
+	version := ""
+	if found, _ := s.originals(ctx, key, true); len(found) == 1 && found[0].Key == key && !found[0].IsLatest {
+		version = found[0].VersionID
+	}
+	if object, err = s.download(ctx, key, version); isMissing(err) {
+		err = fmt.Errorf("%w; to fetch a copy that was deleted from a locked bucket, use credentials that allow "+
+			"s3:ListBucketVersions and s3:GetObjectVersion", s.settings.redact(err))
+	}
+	return object, version != "", err
 }
 
 // resolve returns the key of the copy that the store was opened for, or of the newest one in its directory.
@@ -270,17 +280,8 @@ func (s *Store) resolve(ctx context.Context) (string, error) {
 
 // newest returns the key of the last of the listed copies, unless it is in doubt that this has the latest data.
 func (s *Store) newest(all []Copy, now time.Time) (string, error) {
-	if len(all) == 0 {
-		return "", fmt.Errorf("there is no copy in %s: name a directory with copies, or an object that ends in %s", s.URL(), suffix)
-	}
-	var directories []string
-	for _, c := range all {
-		directory, _ := path.Split(c.URL)
-		directories = append(directories, directory)
-	}
-	slices.Sort(directories)
-	if directories = slices.Compact(directories); len(directories) > 1 {
-		return "", fmt.Errorf("%s has the copies of several clusters: name one of %s", s.URL(), strings.Join(directories, ", "))
+	if err := s.checkOneDirectory(all); err != nil {
+		return "", err
 	}
 	last := all[len(all)-1]
 	if last.Time.After(now.Add(time.Hour)) {
@@ -292,4 +293,20 @@ func (s *Store) newest(all []Copy, now time.Time) (string, error) {
 			"or name the newest complete copy, %s", last.URL, complete[len(complete)-1].URL)
 	}
 	return s.keyOf(last), nil
+}
+
+func (s *Store) checkOneDirectory(all []Copy) error {
+	if len(all) == 0 {
+		return fmt.Errorf("there is no copy in %s: name a directory with copies, or an object that ends in %s", s.URL(), suffix)
+	}
+	var directories []string
+	for _, c := range all {
+		directory, _ := path.Split(c.URL)
+		directories = append(directories, directory)
+	}
+	slices.Sort(directories)
+	if directories = slices.Compact(directories); len(directories) > 1 {
+		return fmt.Errorf("%s has the copies of several clusters: name one of %s", s.URL(), strings.Join(directories, ", "))
+	}
+	return nil
 }

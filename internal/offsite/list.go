@@ -116,13 +116,20 @@ func (s *Store) listObjects(ctx context.Context, versions bool) (all []Copy, err
 }
 
 // originals returns the first version of each object with a prefix, in the order of upload. Hosts never delete or
-// overwrite, so that version is theirs, whatever was done to a locked bucket since.
+// overwrite, so that version is theirs, whatever was done to a locked bucket since. It does not descend into a journal,
+// which has thousands of objects for each day.
 func (s *Store) originals(ctx context.Context, prefix string, versions bool) (all []minio.ObjectInfo, err error) {
-	first, count := map[string]minio.ObjectInfo{}, map[string]int{}
-	options := minio.ListObjectsOptions{Prefix: prefix, Recursive: true, WithVersions: versions}
+	first, count, below := map[string]minio.ObjectInfo{}, map[string]int{}, map[string]bool{}
+	options := minio.ListObjectsOptions{Prefix: prefix, WithVersions: versions}
 	for object := range s.client.ListObjectsIter(ctx, s.bucket, options) {
 		if object.Err != nil {
 			return nil, object.Err
+		}
+		if strings.HasSuffix(object.Key, "/") {
+			if object.Key != prefix && !journalDirectory.MatchString(object.Key) {
+				below[object.Key] = true
+			}
+			continue
 		}
 		count[object.Key]++
 		// Versions come from new to old.
@@ -132,6 +139,13 @@ func (s *Store) originals(ctx context.Context, prefix string, versions bool) (al
 	}
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
+	}
+	for directory := range below {
+		more, err := s.originals(ctx, directory, versions)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, more...)
 	}
 	for key, object := range first {
 		object.IsLatest = count[key] == 1

@@ -27,6 +27,7 @@ var errShared = errors.New("several etcd clusters write to this directory")
 type receipt struct {
 	Copy
 	recipients string
+	revision   int64
 }
 
 // receiptKey is predictable, so that hosts find each other's receipts without permission to list the bucket.
@@ -62,7 +63,7 @@ func (s *Store) receipts(ctx context.Context, directory string, hour time.Time) 
 		if _ = object.Close(); object.err != nil {
 			return nil, 0, object.err
 		}
-		r := receipt{s.copyAt(path.Join(directory, said.Object), said.Bytes), said.Recipients}
+		r := receipt{s.copyAt(path.Join(directory, said.Object), said.Bytes), said.Recipients, said.Revision}
 		if r.Cluster = said.Cluster; err == nil && sameHour(r.Time, hour) && !slices.Contains(all, r) {
 			all = append(all, r)
 		}
@@ -130,18 +131,24 @@ func (s *Store) putReceipt(ctx context.Context, hour time.Time, content []byte) 
 	if err != nil {
 		return err
 	}
-	weak, strong := digests(content)
 	for ; number < maxReceipts; number++ {
-		err := createOnly(func(options minio.PutObjectOptions) error {
-			options.ServerSideEncryption = s.encryption
-			_, err := s.client.PutObject(ctx, s.bucket, receiptKey(s.directory, hour, number),
-				bytes.NewReader(content), int64(len(content)), weak, strong, options)
-			return err
-		})
-		// Another host may have been faster.
-		if status := responseOf(err).StatusCode; status != http.StatusPreconditionFailed && status != http.StatusConflict {
+		if taken, err := s.create(ctx, receiptKey(s.directory, hour, number), content); !taken {
 			return err
 		}
 	}
 	return fmt.Errorf("this hour already has %d receipts: check what else writes to the bucket", maxReceipts)
+}
+
+// create writes a small object, and reports whether another host was faster.
+func (s *Store) create(ctx context.Context, key string, content []byte) (taken bool, err error) {
+	weak, strong := digests(content)
+	err = createOnly(func(options minio.PutObjectOptions) error {
+		options.ServerSideEncryption = s.encryption
+		_, err := s.client.PutObject(ctx, s.bucket, key, bytes.NewReader(content), int64(len(content)), weak, strong, options)
+		return err
+	})
+	if status := responseOf(err).StatusCode; status == http.StatusPreconditionFailed || status == http.StatusConflict {
+		return true, nil
+	}
+	return false, err
 }

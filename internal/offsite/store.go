@@ -82,7 +82,7 @@ func open(settings Settings, location string) (*Store, error) {
 		return nil, err
 	}
 	s.transport = &http.Transport{
-		Proxy: settings.proxy(), DialContext: s.dial, DisableCompression: true,
+		Proxy: settings.proxy(), DialContext: s.dial, DisableCompression: true, MaxIdleConnsPerHost: parallel,
 		TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12},
 	}
 	// With static credentials and a region, the client asks nothing but the endpoint.

@@ -37,7 +37,8 @@ type Backup struct {
 	Time time.Time
 	Node string
 	// Cluster is etcd's ID, in hexadecimal.
-	Cluster string
+	Cluster  string
+	Revision int64
 	// LacksKeys means that it has objects whose encryption keys are not among its files.
 	LacksKeys bool
 	Files     []File
@@ -83,7 +84,9 @@ func (s *Store) add(ctx context.Context, b Backup, signingKey string, recipients
 	if err != nil {
 		return Copy{}, err
 	}
-	said := statement{Format: receiptFormat, Object: name, Bytes: size, Cluster: b.Cluster, Recipients: s.settings.recipientsHash()}
+	said := statement{
+		Format: receiptFormat, Object: name, Bytes: size, Cluster: b.Cluster, Revision: b.Revision, Recipients: s.settings.recipientsHash(),
+	}
 	if err := s.putReceipt(ctx, b.Time, said.sign(signingKey)); err != nil {
 		return Copy{}, fmt.Errorf("write the receipt for %s: %w", s.url(key), err)
 	}
