@@ -37,13 +37,13 @@ var expected = []struct {
 }{
 	{"Available", "True", Critical}, {"Degraded", "False", Warning}, {"DatabaseFillsUp", "False", Warning},
 	{"Upgradeable", "True", Info}, {"Progressing", "False", Info}, {"BackupsCurrent", "True", Info}, {"BackupHistoryShort", "False", Info},
-	{"DiskSlow", "False", Warning},
+	{"DiskSlow", "False", Warning}, {"JournalCurrent", "True", Info},
 }
 
 // severity is empty for a condition that is as it should be.
 func (k condition) severity() Severity {
-	if (k.kind == "EtcdOffsiteBackupsCurrent" || k.kind == "EtcdDiskSlow") && k.status == "Unknown" {
-		// Off-site copies are optional, and sync times are unknown for minutes after each restart.
+	if (k.kind == "EtcdOffsiteBackupsCurrent" || k.kind == "EtcdJournalCurrent" || k.kind == "EtcdDiskSlow") && k.status == "Unknown" {
+		// Off-site copies and the journal are optional, and sync times are unknown for minutes after each restart.
 		return ""
 	}
 	for _, e := range expected {

@@ -307,18 +307,28 @@ func (c *etcdConn) MoveLeader(ctx context.Context, to facts.MemberID) error {
 var errHangsUp = errors.New("the connection is ending")
 
 // Attend watches a key with all of its events filtered out: an open call is what etcd ends by itself once the member has no
-// leader, and what makes gRPC ping. It is not made through etcd's client, whose watches begin again by themselves.
+// leader, and what makes gRPC ping.
 func (c *etcdConn) Attend(ctx context.Context, begun func(Header)) error {
+	return c.watch(ctx, &pb.WatchCreateRequest{
+		Key: []byte(probeKey), Filters: []pb.WatchCreateRequest_FilterType{pb.WatchCreateRequest_NOPUT, pb.WatchCreateRequest_NODELETE},
+	}, func(answer *pb.WatchResponse) error {
+		if answer.Created {
+			begun(headerOf(answer.Header))
+		}
+		return nil
+	})
+}
+
+// watch is not made through etcd's client, whose watches begin again by themselves. Its error is never nil.
+func (c *etcdConn) watch(ctx context.Context, request *pb.WatchCreateRequest, take func(*pb.WatchResponse) error, options ...grpc.CallOption) error {
 	ctx, leave := context.WithCancelCause(ctx)
 	defer leave(nil)
-	stream, err := pb.NewWatchClient(c.client.ActiveConnection()).Watch(clientv3.WithRequireLeader(ctx))
+	stream, err := pb.NewWatchClient(c.client.ActiveConnection()).Watch(clientv3.WithRequireLeader(ctx), options...)
 	if err != nil {
 		return rpctypes.Error(err)
 	}
 	// If sending fails, receiving returns the error.
-	_ = stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{
-		Key: []byte(probeKey), Filters: []pb.WatchCreateRequest_FilterType{pb.WatchCreateRequest_NOPUT, pb.WatchCreateRequest_NODELETE},
-	}}})
+	_ = stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: request}})
 	for {
 		answer, err := stream.Recv()
 		switch {
@@ -326,6 +336,8 @@ func (c *etcdConn) Attend(ctx context.Context, begun func(Header)) error {
 			return errHangsUp
 		case err != nil:
 			return rpctypes.Error(err)
+		case answer.CompactRevision != 0:
+			return Compacted(answer.CompactRevision)
 		case answer.Canceled:
 			return errors.New("the member closed the stream: " + answer.CancelReason)
 		case answer.Created:
@@ -335,7 +347,9 @@ func (c *etcdConn) Attend(ctx context.Context, begun func(Header)) error {
 					leave(errHangsUp)
 				}
 			}()
-			begun(headerOf(answer.Header))
+		}
+		if err := take(answer); err != nil {
+			return err
 		}
 	}
 }

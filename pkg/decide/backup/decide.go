@@ -70,6 +70,8 @@ type Situation struct {
 	OffsiteSince time.Time
 	// Cluster is the ID of the member's cluster; empty if unknown. Each restore makes a new one.
 	Cluster string
+	// Unanchored: no backup has a revision that the journal has recorded since its last gap.
+	Unanchored bool
 }
 
 // Decide returns BackupDue if the host makes a backup now, or else why it makes none.
@@ -124,7 +126,7 @@ func (s Situation) isDue() bool {
 	turn := s.turn(Every)
 	return !slices.ContainsFunc(s.Backups, func(b Backup) bool {
 		return !b.Time.Before(turn) && !b.Time.After(s.Now) && (s.Cluster == "" || b.Cluster == s.Cluster)
-	}) || s.isFirstCopyDue()
+	}) || s.isFirstCopyDue() || s.isAnchorDue()
 }
 
 // Late says that a node has missed backups, whatever the node itself reports. It returns the zero Finding if the node has missed

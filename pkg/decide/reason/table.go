@@ -64,6 +64,7 @@ const (
 	R16_4 Rule = "R16.4"
 	R16_6 Rule = "R16.6"
 	R16_7 Rule = "R16.7"
+	R16_8 Rule = "R16.8"
 	R17_1 Rule = "R17.1"
 	R17_4 Rule = "R17.4"
 	R17_5 Rule = "R17.5"
@@ -417,6 +418,13 @@ const (
 	OffsiteUploadFailed         Reason = "OffsiteUploadFailed"
 	OffsiteDirectoryShared      Reason = "OffsiteDirectoryShared"
 	OffsiteSettingsRolledBack   Reason = "OffsiteSettingsRolledBack"
+
+	JournalCurrent      Reason = "JournalCurrent"
+	JournalLate         Reason = "JournalLate"
+	JournalGap          Reason = "JournalGap"
+	JournalWaitsForRoom Reason = "JournalWaitsForRoom"
+	JournalDiffers      Reason = "JournalDiffers"
+	JournalNotOffsite   Reason = "JournalNotOffsite"
 
 	RequestUnderWay        Reason = "RequestUnderWay"
 	RequestDone            Reason = "RequestDone"
@@ -1341,6 +1349,25 @@ var Entries = []Entry{
 	{Reason: TrialWaitsForMemory, Rule: R16_6, Group: "Backups",
 		Message: "the host has {have} MiB of free memory, and a test restore needs {need} MiB",
 		Unblock: "add memory to the host, or move other workloads off it", DegradedAfter: 72 * time.Hour},
+	{Reason: JournalCurrent, Rule: R16_8, Group: "Backups",
+		Message: "the journal records all changes",
+		Unblock: Nothing},
+	{Reason: JournalLate, Rule: R16_8, Group: "Backups",
+		Message: "the journal has recorded nothing for more than a minute",
+		Unblock: "check that the member is a healthy voter, and read the log of the etcd-backup container of its pod"},
+	{Reason: JournalGap, Rule: R16_8, Group: "Backups",
+		Message: "no host's journal can restore the time from {subject} to the next backup",
+		Unblock: "hosts take that backup within ten minutes, and this is reported for an hour; the log of the etcd-backup container has the cause"},
+	{Reason: JournalWaitsForRoom, Rule: R16_8, Group: "Backups",
+		Message: "the backups leave too little room for the journal to reach from one to the next",
+		Unblock: "free space, mount a larger disk at /var/lib/etcd-auto-backup, or switch the journal off with " +
+			"`oc annotate --overwrite etcd cluster etcd.openshift.io/journal=false`"},
+	{Reason: JournalDiffers, Rule: R16_8, Group: "Backups",
+		Message: "the journal does not lead from backup {subject} to backup {other}",
+		Unblock: "use the journal of another host for that time, and check this host's disk; the next daily check may clear this"},
+	{Reason: JournalNotOffsite, Rule: R16_8, Group: "Backups",
+		Message: "the journal cannot be copied off site: {other}",
+		Unblock: "check the etcd-offsite Secret in openshift-etcd and the object store; hosts catch up on the last two hours"},
 	{Reason: OffsiteCopyCurrent, Rule: R16_7, Group: "Backups",
 		Message: "the last off-site copy is {subject}",
 		Unblock: Nothing},

@@ -11,6 +11,9 @@
 //	status.go     reports the newest
 //	try.go        restores one a day in a trial
 //	offsite.go    copies the newest off site
+//	record.go     records all changes in the journal
+//	journal.go    keeps the journal within its room, checks it and reports on it
+//	pieces.go     copies it off site
 //	download.go   where a restore fetches and unpacks a backup
 //	list.go       lists backups and copies
 package backup

@@ -42,6 +42,11 @@ func Keep(ctx context.Context, c Config, folder string) {
 	var uploading sync.WaitGroup
 	defer uploading.Wait()
 	uploading.Go(func() { (&uploader{Config: c, folder: folder}).run(ctx, wake) })
+	if c.Journal {
+		uploading.Go(func() { KeepJournal(ctx, c, folder) })
+	} else if err := c.removeJournal(ctx, folder); err != nil {
+		fmt.Fprintln(c.Log, err)
+	}
 	for began := time.Now(); ctx.Err() == nil; {
 		from := c.ask(ctx, client)
 		pause := checkInterval(from.Member, time.Since(began))
@@ -92,6 +97,10 @@ func (c Config) backUpIfDue(ctx context.Context, from source, folder string) err
 	// The uploader reports settings that cannot be read.
 	settings, _ := c.offsiteSettings()
 	s.OffsiteSince = switchedOn(settings)
+	// Without room for the journal, more backups would only push out others.
+	if last.Journal.Reason != reason.JournalWaitsForRoom {
+		_, _, s.Unanchored = coverageOf(folder, all, s.Now)
+	}
 	if finding := decide.Decide(s); finding.Reason != reason.BackupDue {
 		// What the last backup has said stays. What a wait has said is cleared when that is over.
 		outcome := say(finding, from.silence)

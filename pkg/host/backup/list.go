@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 )
@@ -44,6 +45,10 @@ func List(c Config, folder string) backupfile.List {
 			l.Backups = append(l.Backups, entry)
 		}
 	}
+	if l.Segments, err = journal.List(filepath.Join(folder, journal.Directory)); err != nil {
+		l.Problems = append(l.Problems, c.Node+": "+err.Error())
+	}
+	l.Restorable = journal.Spans(basesOf(hourly), l.Segments, c.Node)
 	return l
 }
 
@@ -51,6 +56,7 @@ func (b Backup) listed() backupfile.Entry {
 	entry := backupfile.Entry{Kind: backupfile.Requested, Location: b.Folder, Stale: strings.Contains(b.Snapshot, doubtful)}
 	if b.Manifest != nil {
 		entry.Time, entry.Bytes, entry.LacksKeys = b.Manifest.Time, b.bytes(), b.Manifest.lacksKeys()
+		entry.Cluster, entry.Revision = b.Manifest.Cluster, b.Manifest.Revision
 	} else if info, err := os.Stat(filepath.Join(b.Folder, b.Snapshot)); err == nil {
 		entry.Time, entry.Bytes = info.ModTime().UTC(), info.Size()
 	}
@@ -71,5 +77,7 @@ func ListOffsite(ctx context.Context, c Config) (l backupfile.List, err error) {
 	// Somebody is waiting.
 	store.IdleTimeout = 10 * time.Second
 	copies, err := store.List(ctx, c.Now())
-	return backupfile.ListOf(copies), err
+	l = backupfile.ListOf(copies)
+	l.Restorable = offsite.Restorable(copies, readStatus(c.StatusFolder).Journal.Offsite)
+	return l, err
 }

@@ -100,10 +100,10 @@ func (u *uploader) uploadIfDue(ctx context.Context) error {
 }
 
 // isArbiter reports whether the host runs no API server by design. Its backups lack that server's keys and files.
-func (u *uploader) isArbiter() bool {
+func (c Config) isArbiter() bool {
 	var cluster start.Cluster
-	_ = files.ReadJSON(filepath.Join(u.Kubernetes, resourcesFolder, "etcd-host", start.ClusterFile), &cluster)
-	return slices.Contains(cluster.Arbiters, u.Node)
+	_ = files.ReadJSON(filepath.Join(c.Kubernetes, resourcesFolder, "etcd-host", start.ClusterFile), &cluster)
+	return slices.Contains(cluster.Arbiters, c.Node)
 }
 
 func (u *uploader) upload(ctx context.Context, settings offsite.Settings, m *Manifest) (offsite.Copy, error) {
@@ -130,7 +130,9 @@ func (b Backup) Upload(ctx context.Context, store *offsite.Store, node string) (
 	sum := sha256.Sum256(manifest)
 	all := map[string]File{name: {Bytes: int64(len(manifest)), SHA256: hex.EncodeToString(sum[:])}}
 	maps.Copy(all, b.Manifest.Files)
-	upload := offsite.Backup{Time: b.Manifest.Time, Node: node, Cluster: b.Manifest.Cluster, LacksKeys: b.Manifest.lacksKeys()}
+	upload := offsite.Backup{
+		Time: b.Manifest.Time, Node: node, Cluster: b.Manifest.Cluster, Revision: b.Manifest.Revision, LacksKeys: b.Manifest.lacksKeys(),
+	}
 	// All files are opened first, so that the backup may be pruned meanwhile.
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		file, err := os.Open(filepath.Join(b.Folder, name))

@@ -127,6 +127,9 @@ func (c Config) survey(from source, folder, proved string) ([]Backup, decide.Sit
 		return nil, decide.Situation{}, err
 	}
 	s, err := c.situation(from, folder, list(all, proved))
+	// The journal gives way within seconds.
+	_, journal := segmentFiles(folder)
+	s.Disk.Free += journal
 	return all, s, err
 }
 

@@ -39,6 +39,7 @@ type Status struct {
 	// History says that the disk had room for too few backups when the newest was made; nothing if it had enough.
 	History Outcome `json:"history,omitzero"`
 	Offsite Offsite `json:"offsite,omitzero"`
+	Journal Journal `json:"journal,omitzero"`
 }
 
 // Outcome says what became of the last attempt, and what a person can do.
@@ -133,5 +134,5 @@ func Metrics(folder string) string {
 	const gauge = "# HELP %[1]s %[2]s, 0 for none.\n# TYPE %[1]s gauge\n%[1]s %[3]d\n"
 	return fmt.Sprintf(gauge, "openshift_etcd_last_backup_timestamp_seconds", "When this host last made a successful backup", made) +
 		fmt.Sprintf(gauge, "openshift_etcd_last_trial_restore_timestamp_seconds", "When this host last completed a test restore", restored) + content +
-		s.Offsite.metrics()
+		s.Offsite.metrics() + s.Journal.metrics()
 }

@@ -60,6 +60,8 @@ type Config struct {
 	Restore func(ctx context.Context, b Backup, folder string) error
 	// TryEvery is the time between two of these trials; zero for a day.
 	TryEvery time.Duration
+	// Journal makes Keep record all changes. Without it, Keep deletes the journal.
+	Journal bool
 	// Now returns the time of a backup.
 	Now func() time.Time
 	// Log takes a line for each step.

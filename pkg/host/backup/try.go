@@ -60,6 +60,12 @@ func (c Config) try(ctx context.Context, from source, folder string) error {
 	b := all[slices.IndexFunc(all, func(b Backup) bool { return b.Manifest.Name == name })]
 	fmt.Fprintln(c.Log, finding.Message())
 	began := c.Now()
+	var checked Outcome
+	restore := c.Restore
+	c.Restore = func(ctx context.Context, b Backup, work string) error {
+		checked = c.checkJournal(ctx, folder, all, b)
+		return restore(ctx, b, work)
+	}
 	err = c.restoreAside(ctx, from, b, filepath.Join(folder, trialFolder))
 	switch {
 	case ctx.Err() != nil:
@@ -68,7 +74,7 @@ func (c Config) try(ctx context.Context, from source, folder string) error {
 		return c.updateStatus(ctx, folder, func(s *Status) { s.Trial.Outcome = say(reason.Finding{Reason: reason.TrialWaitsForMembers}, nil) })
 	}
 	return c.updateStatus(ctx, folder, func(s *Status) {
-		s.Trial.Tried = name
+		s.Trial.Tried, s.Journal.Checked = name, checked
 		if err != nil {
 			s.Trial.Outcome = say(reason.Finding{Reason: reason.TrialFailed, Subject: name, Other: err.Error()}, nil)
 			return

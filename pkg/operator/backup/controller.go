@@ -60,8 +60,8 @@ type controller struct {
 	space []pass.Line
 	// history has a line for each node with room for too few backups.
 	history []pass.Line
-	// offsite is the condition about off-site copies.
-	offsite operatorv1.OperatorCondition
+	// offsite and journal are the conditions about off-site copies and about the journal.
+	offsite, journal operatorv1.OperatorCondition
 }
 
 // New returns the controller.
@@ -69,9 +69,10 @@ func New(o *pass.Operator, ask Ask) pass.Controller {
 	c := &controller{Operator: o, ask: ask, reported: map[facts.NodeName]backup.Status{}}
 	c.current = operatorv1.OperatorCondition{Type: current, Status: operatorv1.ConditionUnknown, Reason: "NotRead"}
 	c.offsite = operatorv1.OperatorCondition{Type: offsiteCurrent, Status: operatorv1.ConditionUnknown, Reason: "NotRead"}
+	c.journal = operatorv1.OperatorCondition{Type: journalCurrent, Status: operatorv1.ConditionUnknown, Reason: "NotRead"}
 	return pass.Controller{Name: Name, Act: c.act, Conditions: func(_ *pass.Pass, due, _ []pass.Line) []operatorv1.OperatorCondition {
 		return []operatorv1.OperatorCondition{
-			pass.Condition(degraded, due), c.current, pass.Condition(fillsUp, c.space), pass.Condition(historyShort, c.history), c.offsite,
+			pass.Condition(degraded, due), c.current, pass.Condition(fillsUp, c.space), pass.Condition(historyShort, c.history), c.offsite, c.journal,
 		}
 	}}
 }
@@ -94,7 +95,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	}
 	var lines, unread []string
 	var last time.Time
-	c.history, c.offsite = nil, c.offsiteCondition(nodes, p.Snapshot.ClusterID)
+	c.history, c.offsite, c.journal = nil, c.offsiteCondition(nodes, p.Snapshot.ClusterID), c.journalCondition(nodes)
 	for _, node := range nodes {
 		status, known := c.reported[node]
 		if !known {
@@ -158,6 +159,8 @@ func (c *controller) askAll(ctx context.Context, hosts map[facts.NodeName]string
 			before := c.reported[node]
 			status.Outcome = steady(before.Outcome, status.Outcome)
 			status.Trial.Outcome = steady(before.Trial.Outcome, status.Trial.Outcome)
+			status.Journal.Outcome = steady(before.Journal.Outcome, status.Journal.Outcome)
+			status.Journal.Upload = steady(before.Journal.Upload, status.Journal.Upload)
 			c.reported[node] = status
 		})
 	}
@@ -190,11 +193,11 @@ func shortHistory(status *backup.Status) backup.Outcome {
 	return status.History
 }
 
-// steady keeps the first message of a wait for disk space or memory. Its numbers change with every report, and that is
-// not worth a write to an etcd that may be in trouble.
+// steady keeps the first message of a wait for disk space or memory, or of a failure of the journal. Its details change with
+// every report, and that is not worth a write to an etcd that may be in trouble.
 func steady(before, now backup.Outcome) backup.Outcome {
 	switch now.Reason {
-	case reason.BackupWaitsForRoom, reason.TrialWaitsForRoom, reason.TrialWaitsForMemory:
+	case reason.BackupWaitsForRoom, reason.TrialWaitsForRoom, reason.TrialWaitsForMemory, reason.JournalLate, reason.JournalNotOffsite:
 		if before.Reason == now.Reason {
 			return before
 		}

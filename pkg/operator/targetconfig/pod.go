@@ -120,6 +120,9 @@ func (s Settings) fill(container map[string]any) {
 	if container["name"] == "etcd-backup" && s.TryEvery != 0 {
 		container["args"] = []any{"--try-every=" + s.TryEvery.String()}
 	}
+	if args, _ := container["args"].([]any); container["name"] == "etcd-backup" && s.NoJournal {
+		container["args"] = append(args, "--journal=false")
+	}
 	if container["name"] == "etcd-readyz" && s.RequireClientCert {
 		container["args"] = append(container["args"].([]any), "--require-client-cert")
 	}

@@ -195,3 +195,13 @@ func TestTheTimeBetweenTrialRestoresReachesThePodOrIsRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestOneAnnotationSwitchesTheJournalOff(t *testing.T) {
+	for text, want := range map[string]int{"true": 0, "false": 1, "off": -1} {
+		annotations := map[string]string{keepJournal: text, tryEvery: "6h"}
+		settings, err := settingsFrom(cluster(func(o *observe.Objects) { o.Etcd.Value.Annotations = annotations }), "image")
+		if pod, _ := Pod(settings); (err != nil) != (want < 0) || err == nil && (strings.Count(pod, "--journal=false") != want || !strings.Contains(pod, "--try-every=6h")) {
+			t.Errorf("%q: %v\n%s", text, err, pod)
+		}
+	}
+}

@@ -32,6 +32,8 @@ type Settings struct {
 	CipherSuites  []string
 	// TryEvery is the time between two trial restores; zero if nobody has set one.
 	TryEvery time.Duration
+	// NoJournal: the administrator has switched the journal off (rule R16.8).
+	NoJournal bool
 	// RequireClientCert: port 9980 asks for a client certificate on all routes but the probes (rule R12.8).
 	RequireClientCert bool
 }
@@ -57,7 +59,8 @@ const (
 	defaultQuota = 8
 	// tryEvery is an annotation of the etcd resource, whose spec has no field for it.
 	tryEvery = "etcd.openshift.io/trial-restore-every"
-	// requireClientCert is another one.
+	// So are requireClientCert and keepJournal.
+	keepJournal       = "etcd.openshift.io/journal"
 	requireClientCert = "etcd.openshift.io/require-client-certificate"
 )
 
@@ -95,11 +98,12 @@ func settingsFrom(o *observe.Objects, image string) (Settings, error) {
 				tryEvery, text, backup.Every.Hours(), backup.TryAtLeastEvery.Hours())
 		}
 	}
-	if text, set := o.Etcd.Value.Annotations[requireClientCert]; set {
-		if s.RequireClientCert = text == "true"; text != "true" && text != "false" {
-			return Settings{}, fmt.Errorf(`annotation %s of the etcd resource is %q: set it to "true" or "false", or remove it`, requireClientCert, text)
+	for _, name := range []string{requireClientCert, keepJournal} {
+		if text, set := o.Etcd.Value.Annotations[name]; set && text != "true" && text != "false" {
+			return Settings{}, fmt.Errorf(`annotation %s of the etcd resource is %q: set it to "true" or "false", or remove it`, name, text)
 		}
 	}
+	s.RequireClientCert, s.NoJournal = o.Etcd.Value.Annotations[requireClientCert] == "true", o.Etcd.Value.Annotations[keepJournal] == "false"
 	s.MinTLSVersion, s.CipherSuites, err = security(spec)
 	return s, err
 }

@@ -1,0 +1,91 @@
+package etcdclient
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/grpc"
+)
+
+// Compacted is the error of a watch that asks for revisions before this one, which the member no longer has.
+type Compacted int64
+
+func (c Compacted) Error() string {
+	return fmt.Sprintf("etcd has compacted its history up to revision %d", int64(c))
+}
+
+// Follower reads one voter for its journal. All its calls use one connection. Only a real etcd can answer them.
+type Follower struct{ conn *etcdConn }
+
+// Follow calls use with a Follower, which is valid until that returns.
+func (c *Client) Follow(ctx context.Context, endpoint string, use func(context.Context, Follower) error) error {
+	return c.call(ctx, []string{endpoint}, func(ctx context.Context, conn Conn) error {
+		member, ok := conn.(*etcdConn)
+		if !ok {
+			return errors.ErrUnsupported
+		}
+		return use(ctx, Follower{member})
+	})
+}
+
+// Revision returns the cluster's ID, and its revision by a linearizable read.
+func (f Follower) Revision(ctx context.Context) (cluster uint64, revision int64, err error) {
+	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
+	defer cancel()
+	answer, err := f.conn.client.Get(clientv3.WithRequireLeader(ctx), probeKey)
+	if err != nil {
+		return 0, 0, err
+	}
+	return answer.Header.ClusterId, answer.Header.Revision, nil
+}
+
+// Changes visits the events of each revision from one on, as long as the member serves that cluster. Its error is never nil.
+func (f Follower) Changes(ctx context.Context, cluster uint64, from int64, visit func([]*mvccpb.Event) error) error {
+	var events []*mvccpb.Event
+	request := &pb.WatchCreateRequest{Key: []byte{0}, RangeEnd: []byte{0}, StartRevision: from, Fragment: true}
+	return f.conn.watch(ctx, request, func(answer *pb.WatchResponse) error {
+		if answer.Header.GetClusterId() != cluster {
+			return errors.New("the member now belongs to another cluster")
+		}
+		for i, e := range answer.Events {
+			if len(events) > 0 && events[0].Kv.ModRevision != e.Kv.ModRevision {
+				if err := visit(events); err != nil {
+					return err
+				}
+				events = nil
+			}
+			// Only a fragment can end within a revision.
+			if events = append(events, e); i == len(answer.Events)-1 && !answer.Fragment {
+				whole := events
+				events = nil
+				return visit(whole)
+			}
+		}
+		return nil
+		// A fragment is as large as the largest request that etcd accepts.
+	}, grpc.MaxCallRecvMsgSize(math.MaxInt32))
+}
+
+// LeaseTTL returns the seconds that a lease was granted; 0 if it is gone.
+func (f Follower) LeaseTTL(ctx context.Context, id int64) (int64, error) {
+	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
+	defer cancel()
+	answer, err := f.conn.client.TimeToLive(ctx, clientv3.LeaseID(id))
+	if err != nil {
+		return 0, err
+	}
+	return max(answer.GrantedTTL, 0), nil
+}
+
+// Hash returns the hash of a revision. If that is older than the last compaction, etcd answers from memory or fails.
+func (f Follower) Hash(ctx context.Context, revision int64) (Hash, error) {
+	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
+	defer cancel()
+	_, hash, err := f.conn.Hash(ctx, revision)
+	return hash, err
+}

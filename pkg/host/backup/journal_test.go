@@ -1,0 +1,170 @@
+package backup
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
+)
+
+// journaled is a host with a backup, and the journal that continues it.
+type journaled struct {
+	*snapshottest.Host
+	t      *testing.T
+	host   *host
+	keeper *keeper
+}
+
+func newJournaled(t *testing.T) journaled {
+	h := newHost(t)
+	j := journaled{snapshottest.NewHost(t, h.folder, h.now), t, h, nil}
+	j.Cluster, h.Now = "c", func() time.Time { return j.Now }
+	j.keeper = &keeper{Config: h.Config, folder: h.folder, began: j.Now}
+	j.Record()
+	j.BackUp()
+	j.Pass(3)
+	return j
+}
+
+func (j journaled) upkeep(want reason.Reason) Journal {
+	j.t.Helper()
+	hasRoom, err := j.keeper.upkeep(j.t.Context())
+	got := readStatus(j.Directory).Journal
+	if err != nil || got.Reason != want || hasRoom != (j.keeper.DiskBytes > 10<<20) {
+		j.t.Fatalf("want %s, got %+v, %v, %v", want, got, hasRoom, err)
+	}
+	return got
+}
+
+func (j journaled) backups() []Backup {
+	all, err := ours(j.Directory)
+	if err != nil {
+		j.t.Fatal(err)
+	}
+	return all
+}
+
+// R16.8
+func TestALagAndAGapAreReportedAndAGapMakesABackupDue(t *testing.T) {
+	j := newJournaled(t)
+	stopped := j.upkeep(reason.JournalCurrent).Recorded
+	j.Stop()
+	j.Put("a", "1")
+	j.Put("a", "2")
+	j.Pass(61)
+	j.upkeep(reason.JournalLate)
+	if text := Metrics(j.Directory); !strings.Contains(text, `openshift_etcd_journal_failed{reason="JournalLate"} 1`) || strings.Contains(text, "journal_gap") {
+		t.Error(text)
+	}
+	// This hour's backup was made, so only the gap makes another one due, and not within ten minutes.
+	j.BackUp()
+	j.Put("a", "3")
+	j.Record()
+	for _, step := range []struct{ seconds, backups int }{{1, 2}, {600, 3}} {
+		j.Now = j.Now.Add(time.Duration(step.seconds) * time.Second)
+		j.Pass(1)
+		if got := j.upkeep(reason.JournalCurrent); !got.Gap.Equal(stopped) || j.Now.Sub(got.Since) > time.Second {
+			t.Errorf("stopped at %v: %+v", stopped, got)
+		}
+		if err := j.host.backUpIfDue(t.Context(), j.host.from, j.Directory); err != nil || len(j.backups()) != step.backups {
+			t.Errorf("%d backups after %d s: %v", len(j.backups()), step.seconds, err)
+		}
+	}
+	j.Pass(1)
+	j.BackUp()
+	j.Now = j.Now.Add(time.Hour)
+	j.Record()
+	j.Pass(3)
+	if got := j.upkeep(reason.JournalCurrent); !got.Gap.IsZero() {
+		t.Errorf("an hour later: %+v", got)
+	}
+}
+
+func TestTheJournalReachesBackADayAndGivesWayToBackups(t *testing.T) {
+	j := newJournaled(t)
+	for hour := range 40 {
+		j.Stop()
+		j.Now = j.Now.Add(time.Hour)
+		j.Put("a", "1")
+		if j.Record(); hour%8 == 0 {
+			j.BackUp()
+		}
+		j.Pass(1)
+		j.Stop()
+		j.upkeep(reason.JournalCurrent)
+	}
+	// The last backup that is a day old was made 31 hours ago.
+	all, _ := segmentFiles(j.Directory)
+	if age := j.Now.Sub(all[0].ModTime()).Truncate(time.Hour); age != 31*time.Hour {
+		t.Errorf("the oldest segment is %s old", age)
+	}
+	j.Now = j.Now.AddDate(1, 0, 0)
+	for range 3 {
+		j.upkeep(reason.JournalLate)
+	}
+	if later, _ := segmentFiles(j.Directory); len(later) != len(all) {
+		t.Errorf("a wrong clock has left %d of %d", len(later), len(all))
+	}
+	j.Now = j.Now.AddDate(-1, 0, 0)
+
+	if err := os.Truncate(filepath.Join(j.Directory, journal.Directory, all[2].Name()), j.keeper.DiskBytes/10); err != nil {
+		t.Fatal(err)
+	}
+	_ = os.Chtimes(filepath.Join(j.Directory, journal.Directory, all[2].Name()), all[2].ModTime(), all[2].ModTime())
+	j.upkeep(reason.JournalCurrent)
+	if later, _ := segmentFiles(j.Directory); len(later) != len(all)-3 {
+		t.Errorf("%d of %d are left within the share", len(later), len(all))
+	}
+	// One that cannot reach back to the last backup says so, and asks for no further backups.
+	newest := all[len(all)-2]
+	_ = os.Truncate(filepath.Join(j.Directory, journal.Directory, newest.Name()), j.keeper.DiskBytes/10)
+	_ = os.Chtimes(filepath.Join(j.Directory, journal.Directory, newest.Name()), newest.ModTime(), newest.ModTime())
+	j.upkeep(reason.JournalWaitsForRoom)
+	j.keeper.DiskBytes = 10 << 20
+	// A restore may need the rest, and takes room only for a while.
+	lock, err := lockDownload(j.Directory)
+	for range 2 {
+		if hasRoom, _ := j.keeper.upkeep(t.Context()); !hasRoom || err != nil {
+			t.Errorf("during a restore: %v, %v", hasRoom, err)
+		}
+	}
+	_ = lock.Close()
+	j.upkeep(reason.JournalWaitsForRoom)
+	if later, _ := segmentFiles(j.Directory); len(later) > 0 || len(j.backups()) != 6 {
+		t.Errorf("without room, there are %d segments and %d backups", len(later), len(j.backups()))
+	}
+}
+
+func TestTheJournalIsComparedWithTheNextBackup(t *testing.T) {
+	for value, want := range map[string]reason.Reason{"1": reason.JournalCurrent, "2": reason.JournalDiffers} {
+		j, other := newJournaled(t), newJournaled(t)
+		j.Put("a", "1")
+		other.Put("a", value)
+		for _, host := range []journaled{j, other} {
+			host.Put("first", "")
+			host.Pass(1)
+			host.Now = host.Now.Add(time.Hour)
+		}
+		other.Directory = j.Directory
+		other.BackUp()
+		j.host.Restore = func(context.Context, Backup, string) error { return nil }
+		if err := j.host.try(t.Context(), j.host.from, j.Directory); err != nil || readStatus(j.Directory).Journal.Checked.Reason != want {
+			t.Errorf("want %s, got %+v, %v", want, readStatus(j.Directory), err)
+		}
+	}
+}
+
+func TestABucketThatFallsBehindIsReported(t *testing.T) {
+	now := time.Now()
+	for behind, want := range map[time.Duration]int{75 * time.Second: 0, 3 * time.Minute: 1} {
+		if got := (Journal{Recorded: now, Offsite: journal.Span{To: now.Add(-behind)}}).Failures(); len(got) != want {
+			t.Errorf("%s: %v", behind, got)
+		}
+	}
+}

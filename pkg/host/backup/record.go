@@ -1,0 +1,298 @@
+package backup
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"go.etcd.io/etcd/api/v3/mvccpb"
+
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+)
+
+const (
+	// tickLead is how long before each whole second a tick begins, so that it has ended by then.
+	tickLead = 100 * time.Millisecond
+	// A segment is sealed after segmentTime or segmentBytes, and a frame is written early at frameBytes.
+	segmentTime, segmentBytes, frameBytes = 5 * time.Minute, 32 << 20, 1 << 20
+	// maxBehind is how many revisions are asked for after an interruption. For each thousand, etcd reads all that follow,
+	// and its writes wait meanwhile. So the journal rather has a gap.
+	maxBehind = 20_000
+	// lookBack is how many revisions a new journal begins with, so that it has that of a backup which is being made.
+	lookBack = 1000
+	// watchTimeout is how long a revision that the member has may take to arrive.
+	watchTimeout = 10 * time.Second
+	// compactionKey is where an API server announces a compaction, which has begun after compactionDelay.
+	compactionKey, compactionDelay = "compact_rev_key", 3 * time.Second
+)
+
+var errDiverged = errors.New("etcd has another history than the journal, under the same cluster ID")
+
+// recorder writes the journal of this host's member (rule R16.8).
+type recorder struct {
+	Config
+	directory string
+
+	cluster string
+	// last is the last revision on the disk, and added the last that the writer has. Without rows, there is none.
+	last, added journal.Revision
+	// compacted is the earliest revision that etcd was found to have.
+	compacted int64
+	// announced is the last compaction that was seen. The hash of the one before, unmarked, is asked for after markAt.
+	announced, unmarked int64
+	markAt              time.Time
+
+	writer *journal.Writer
+	// leases are those that the segment has, and manifests describes the static pods whose files it has.
+	leases    map[int64]bool
+	manifests string
+}
+
+// event is one revision from the watch.
+type event struct {
+	journal.Revision
+	leases    []int64
+	announced int64
+}
+
+func eventOf(events []*mvccpb.Event) event {
+	c := event{Revision: journal.NewRevision(events)}
+	for _, e := range events {
+		if e.Kv.Lease != 0 {
+			c.leases = append(c.leases, e.Kv.Lease)
+		}
+		if string(e.Kv.Key) == compactionKey {
+			c.announced, _ = strconv.ParseInt(string(e.Kv.Value), 10, 64)
+		}
+	}
+	return c
+}
+
+// record follows the member until ctx ends or something fails. Its error is never nil.
+func (r *recorder) record(ctx context.Context, member etcdclient.Follower) error {
+	id, current, err := member.Revision(ctx)
+	if err != nil {
+		return err
+	}
+	from, err := r.resume(ctx, strconv.FormatUint(id, 16), current)
+	if err != nil {
+		return err
+	}
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	changes := make(chan event, 64)
+	watching.Go(func() {
+		stop(member.Changes(ctx, id, from, func(events []*mvccpb.Event) error {
+			select {
+			case changes <- eventOf(events):
+				return nil
+			case <-ctx.Done():
+				return ctx.Err()
+			}
+		}))
+	})
+	defer r.seal()
+	for ticks := time.After(0); err == nil; {
+		select {
+		case c := <-changes:
+			err = r.add(ctx, member, c)
+		case <-ticks:
+			err = r.tick(ctx, member, changes)
+			ticks = time.After(time.Until(time.Now().Add(tickLead).Truncate(time.Second).Add(time.Second - tickLead)))
+		case <-ctx.Done():
+			err = ctx.Err()
+		}
+	}
+	err = cmp.Or(context.Cause(ctx), err)
+	if compacted, ok := errors.AsType[etcdclient.Compacted](err); ok {
+		r.compacted = int64(compacted)
+	}
+	if errors.Is(err, errDiverged) {
+		err = errors.Join(err, r.abandon())
+	}
+	return err
+}
+
+// resume returns the revision to watch from. If it can, that is the last one recorded, to see that it is still the same.
+func (r *recorder) resume(ctx context.Context, cluster string, current int64) (int64, error) {
+	if cluster != r.cluster {
+		*r = recorder{Config: r.Config, directory: r.directory, cluster: cluster}
+		var newest journal.Segment
+		all, _ := journal.List(r.directory)
+		for _, s := range all {
+			if s.Cluster == cluster && s.Last > newest.Last {
+				newest = s
+			}
+		}
+		if last, err := journal.LastRevision(ctx, newest); err == nil {
+			r.last = last
+		}
+	}
+	// A watch for a later revision would stay silent.
+	if r.last.Number > current {
+		if err := r.abandon(); err != nil {
+			return 0, err
+		}
+	}
+	if r.last.Number > 0 && (r.last.Number < r.compacted || current-r.last.Number > maxBehind) {
+		r.logger().Warn("the journal has a gap", "after", r.last.Number, "compacted", r.compacted, "revision", current)
+		r.last = journal.Revision{}
+	}
+	// The first revision of a cluster has no rows.
+	return cmp.Or(r.last.Number, max(2, r.compacted, current-lookBack)), nil
+}
+
+// abandon sets aside the segments of a history that was rolled back by other means than a restore of ours.
+func (r *recorder) abandon() (err error) {
+	r.logger().Warn("etcd's history was rolled back, so the journal begins anew", "after", r.last.Number)
+	r.seal()
+	r.last, r.compacted = journal.Revision{}, 0
+	all, _ := journal.List(r.directory)
+	for _, s := range all {
+		if s.Cluster == r.cluster {
+			err = errors.Join(err, os.Rename(s.Path, s.Path+".abandoned"))
+		}
+	}
+	return err
+}
+
+func (r *recorder) add(ctx context.Context, member etcdclient.Follower, c event) (err error) {
+	switch {
+	case r.writer != nil && c.Number != r.added.Number+1:
+		return fmt.Errorf("etcd sent revision %d after %d", c.Number, r.added.Number)
+	case r.writer != nil:
+		r.writer.Add(c.Revision)
+	case r.last.Number > 0 && (c.Number != r.last.Number || !bytes.Equal(c.Rows, r.last.Rows)):
+		// etcd 3.5 could compact away a deletion at the very revision of the compaction, but 3.6 does not.
+		return errDiverged
+	default:
+		if err := r.begin(c.Revision); err != nil {
+			return err
+		}
+	}
+	r.added = c.Revision
+	for _, id := range c.leases {
+		if !r.leases[id] {
+			ttl, err := member.LeaseTTL(ctx, id)
+			if err != nil {
+				return err
+			}
+			r.leases[id] = true
+			r.writer.AddLease(journal.Lease{ID: id, TTL: ttl})
+		}
+	}
+	if c.announced > r.announced {
+		r.announced, r.unmarked, r.markAt = c.announced, r.announced, time.Now().Add(compactionDelay)
+	}
+	if r.writer.Pending() >= frameBytes {
+		return r.flush(time.Time{}, 0)
+	}
+	return nil
+}
+
+// tick writes a frame that ends with the cluster's present revision.
+func (r *recorder) tick(ctx context.Context, member etcdclient.Follower, changes <-chan event) error {
+	began := time.Now()
+	_, current, err := member.Revision(ctx)
+	took, at := time.Since(began), r.Now()
+	for err == nil && (r.writer == nil || r.added.Number < current) {
+		if r.writer != nil && current-r.added.Number > 2*maxBehind {
+			return errors.New("etcd takes more writes than can be recorded")
+		}
+		select {
+		case c := <-changes:
+			err = r.add(ctx, member, c)
+		case <-time.After(watchTimeout):
+			err = fmt.Errorf("etcd has not sent revision %d", current)
+		case <-ctx.Done():
+			err = ctx.Err()
+		}
+	}
+	// The first revision of a cluster may have come after the read.
+	if err != nil || r.added.Number > current {
+		return err
+	}
+	// Within a segment, the clock goes forward, and no tick is missing.
+	if w := r.writer; !w.To.IsZero() && (!at.After(w.To) || at.Sub(w.To) > journal.Tolerance) {
+		if err := r.rollOver(); err != nil {
+			return err
+		}
+	}
+	// Once a later compaction has begun, etcd answers from memory or fails, and never reads its database for this.
+	if r.unmarked > 0 && time.Now().After(r.markAt) {
+		if hash, err := member.Hash(ctx, r.unmarked); err == nil {
+			r.writer.AddMark(journal.Mark{Revision: r.unmarked, Compacted: hash.Compacted, Hash: hash.Sum})
+		}
+		r.unmarked = 0
+	}
+	r.addFiles()
+	if err := r.flush(at, took); err != nil || at.Sub(r.writer.From) < segmentTime && r.writer.Bytes < segmentBytes {
+		return err
+	}
+	r.seal()
+	return r.begin(r.last)
+}
+
+// addFiles records the archive of static pods if a manifest has changed. Later data may need its encryption keys.
+func (r *recorder) addFiles() {
+	var manifests strings.Builder
+	for _, pod := range staticPods {
+		if info, err := os.Stat(filepath.Join(r.Kubernetes, "manifests", pod+"-pod.yaml")); err == nil {
+			fmt.Fprintln(&manifests, pod, info.ModTime(), info.Size())
+		}
+	}
+	if manifests.String() == r.manifests {
+		return
+	}
+	// While a manifest is moved away, the archive would lack the keys that an earlier one has.
+	complete := strings.Count(manifests.String(), "\n") >= strings.Count(r.manifests, "\n")
+	var content bytes.Buffer
+	if _, err := archive(r.Kubernetes, &content, io.Discard); err == nil && complete && !r.writer.Arbiter {
+		r.writer.AddFiles(content.Bytes())
+	}
+	r.manifests = manifests.String()
+}
+
+func (r *recorder) begin(first journal.Revision) (err error) {
+	r.leases, r.manifests = map[int64]bool{}, ""
+	if r.writer, err = journal.Create(r.directory, r.cluster, r.Node, r.Now(), first); err == nil {
+		r.writer.Arbiter = r.isArbiter()
+	}
+	return err
+}
+
+func (r *recorder) flush(at time.Time, took time.Duration) error {
+	if err := r.writer.Flush(at, took); err != nil {
+		return err
+	}
+	r.last = r.added
+	return nil
+}
+
+func (r *recorder) rollOver() error {
+	if err := r.flush(time.Time{}, 0); err != nil {
+		return err
+	}
+	r.seal()
+	return r.begin(r.last)
+}
+
+// seal drops the error of Close, since a segment can be read without its seal.
+func (r *recorder) seal() {
+	if r.writer != nil {
+		_ = r.writer.Close()
+		r.writer = nil
+	}
+}
