@@ -134,6 +134,7 @@ The data of a member that is cut off may be old: then the names of the files say
 	flags.StringVar(&c.Kubernetes, "kubernetes-dir", "/etc/kubernetes", "directory with manifests and static-pod-resources")
 	flags.StringVar(&keys, "encrypt-for", "", "encrypt the files for these age public `KEYS` (age1..., one per line; not a file name)")
 	flags.BoolVar(&hourly, "hourly", false, "for the pod only; keep running: take hourly backups, prune old ones, test a restore daily, and clear the NOSPACE alarm once objects were deleted")
+	flags.BoolVar(&c.Journal, "journal", true, "with --hourly, record all changes; if false, delete the journal")
 	flags.DurationVar(&c.TryEvery, "try-every", 0, "with --hourly, the interval between test restores (default: a day)")
 	flags.StringVar(&result, "result", "", "file to write a summary of the backup to")
 	flags.IntVar(&keep, "keep", 0, "create a subdirectory for the backup, and keep this many backups")

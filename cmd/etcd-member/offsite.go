@@ -10,21 +10,34 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
 // takingBackup completes a command whose argument is a backup.
-func takingBackup(command *cobra.Command, options *offsite.Options) *cobra.Command {
-	options.Settings = filepath.Join(resources, offsite.HostDirectory)
-	options.AddFlags(command.Flags())
-	command.Args = cobra.ExactArgs(1)
+func takingBackup(command *cobra.Command, c *restore.Config) *cobra.Command {
+	c.Fetch.Settings = filepath.Join(resources, offsite.HostDirectory)
+	c.Fetch.AddFlags(command.Flags())
+	c.At.AddFlags(command.Flags())
+	command.Args = func(command *cobra.Command, arguments []string) error {
+		if c.At != (journal.Target{}) && len(arguments) == 0 {
+			c.Backup = backups
+			return nil
+		}
+		return cobra.ExactArgs(1)(command, arguments)
+	}
 	command.Long += `
 
 BACKUP is a directory, whose newest backup is taken, or a snapshot file. It may be packed with tar, zip, gzip, bzip2, zstd
 or xz, or encrypted with age. It can also be an off-site copy: s3://BUCKET/PREFIX for the newest, the URL of an object, or
-a downloaded file.`
+a downloaded file.
+
+With --at or --revision, the journal is replayed onto the last backup before. BACKUP is then a directory with both, or
+the bucket. Without it, those of this host are taken.`
 	return command
 }
 
@@ -53,8 +66,10 @@ func listBackupsCommand() *cobra.Command {
 					copies.Problems = []string{c.Node + " cannot list the off-site copies: " + err.Error()}
 				}
 			}
-			list := backupfile.Merge(backup.List(c, backups), copies)
+			own := backup.List(c, backups)
+			list := backupfile.Merge(own, copies)
 			if asJSON {
+				list.Segments = own.Segments
 				return json.NewEncoder(os.Stdout).Encode(list)
 			}
 			return list.Print(os.Stdout, c.Now())
@@ -63,4 +78,15 @@ func listBackupsCommand() *cobra.Command {
 	command.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	command.Flags().BoolVar(&bucket, "offsite", true, "also list the bucket")
 	return command
+}
+
+func sendBackupsCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "send-backups PATH...",
+		Short: "Write backups and segments of the journal to standard output, for oc etcd",
+		Args:  cobra.MinimumNArgs(1),
+		RunE: func(_ *cobra.Command, paths []string) error {
+			return start.InBackground(func() error { return backupfile.Send(os.Stdout, backups, paths) })
+		},
+	}
 }

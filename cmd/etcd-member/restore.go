@@ -35,8 +35,9 @@ The backup is first checked and restored beside the current data. Only then is e
 It can be interrupted at any time and run again.`,
 		Example: `  etcd-member restore --dry-run /var/backup/etcd
   etcd-member restore --lost master-1,master-2 /var/backup/etcd
+  etcd-member restore --at 2026-03-01T14:03:07Z
   etcd-member restore --identity key.txt s3://etcd-backups`,
-	}), &c.Fetch)
+	}), c)
 }
 
 func quorumRestoreCommand() *cobra.Command {
@@ -132,13 +133,15 @@ time, when a restore asks for it.`,
 		RunE: func(command *cobra.Command, arguments []string) error {
 			// As for a restore, a lost SSH connection does not stop it.
 			signal.Ignore(syscall.SIGHUP, syscall.SIGPIPE)
-			c.Backup = arguments[0]
+			for _, location := range arguments {
+				c.Backup = location
+			}
 			if replace {
 				return c.ReplaceKeys(command.Context(), resources, wake.EndAPIServer)
 			}
 			return c.AddKeys(command.Context(), resources, wake.EndAPIServer)
 		},
-	}, &c.Fetch)
+	}, &c)
 	command.Flags().BoolVar(&replace, "replace", false, "use only the backup's keys; the current data may be unreadable until you restore")
 	return command
 }

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
@@ -34,6 +35,12 @@ func (r *restoring) check(ctx context.Context) error {
 }
 
 func (r *restoring) refuseUnlessForced(why []reason.Finding) error {
+	for i, f := range why {
+		if f.Reason == reason.EncryptionKeyInBackup && r.backup.Replayed {
+			const script = "restore-encryption-keys.sh "
+			why[i].Remedy = strings.Replace(f.Unblock(), script, fmt.Sprintf("%s--revision %d ", script, r.contents.Revision), 1)
+		}
+	}
 	if len(why) > 0 && !r.Force {
 		return refusal(why)
 	}

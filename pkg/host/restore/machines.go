@@ -48,10 +48,12 @@ func (r *restoring) followHosts(ctx context.Context) error {
 	}
 	now := hostsOf(r.cluster.Endpoints)
 	newcomers := without(now, then)
-	if len(newcomers)+len(without(then, now))+len(without(hostsOf(r.cluster.Former), then)) == 0 {
+	// The journal does not have the members, and a host may have come and gone since its backup.
+	if len(newcomers)+len(without(then, now))+len(without(hostsOf(r.cluster.Former), then)) > 0 {
+		fmt.Fprintln(r.Out, "The members have changed since the backup. Comparing the control-plane Nodes and Machines...")
+	} else if !r.backup.Replayed {
 		return nil
 	}
-	fmt.Fprintln(r.Out, "The members have changed since the backup. Comparing the control-plane Nodes and Machines...")
 	var present controlPlane
 	err := r.readPresent(ctx, func(path string) (err error) {
 		present, err = readControlPlane(ctx, path, r.Node)

@@ -22,7 +22,9 @@ func (r *restoring) printLoss() {
 	default:
 		fmt.Fprintf(r.Out, "At most %d changes are lost: the newest revision that a host has recorded is %d.", lost, newest)
 	}
-	if m := r.backup.Manifest; m != nil {
+	if m := r.backup.Manifest; r.backup.Replayed {
+		fmt.Fprintf(r.Out, " That moment was %s ago.", r.Now().Sub(m.Time).Round(time.Second))
+	} else if m != nil {
 		fmt.Fprintf(r.Out, " The backup was made %s ago.", r.Now().Sub(m.Time).Round(time.Second))
 	}
 	fmt.Fprintln(r.Out)

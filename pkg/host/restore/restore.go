@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
@@ -42,6 +43,8 @@ const (
 type Config struct {
 	// Backup is its directory, a file or an off-site copy. If it is empty, the data of this host are restored, as far as it has them.
 	Backup string
+	// At, if set, is the moment to restore, from the backups and the journal in Backup.
+	At journal.Target
 	// Fetch has the private key of an encrypted backup, and the settings for an off-site copy.
 	Fetch offsite.Options
 	// Origin is the off-site copy that the backup was fetched from. Run sets it if it fetches one.
@@ -232,6 +235,7 @@ func (c Config) open(ctx context.Context) (*backupfile.Backup, error) {
 	if o.Progress = c.Out; c.DataDirectory != "" {
 		o = backup.UnpackingIn(c.hourlyBackups(), o.Options)
 	}
+	o.At = c.At
 	return backupfile.Open(ctx, c.Backup, o)
 }
 
@@ -243,6 +247,9 @@ func (r *restoring) readBackup(ctx context.Context) error {
 		return err
 	}
 	r.backup, r.Origin = *b, cmp.Or(r.Origin, b.Origin)
+	if b.Replayed {
+		r.source = "the journal at " + b.Manifest.Time.UTC().Format(time.RFC3339)
+	}
 	r.source = cmp.Or(r.source, r.Origin, b.Snapshot)
 	fmt.Fprintf(r.Out, "Reading %s...\n", filepath.Join(b.Directory, b.Name()))
 	switch r.contents, err = r.backup.Check(ctx, nil); {

@@ -57,7 +57,7 @@ func (c *cluster) backupOf(t testing.TB, h *host, more ...string) []string {
 	}, more...)
 }
 
-func run(t *testing.T, command []string) (string, error) {
+func run(t testing.TB, command []string) (string, error) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
@@ -97,20 +97,32 @@ func (c *cluster) put(t *testing.T, h *host, from, to int) {
 	})
 }
 
-// restore starts a new cluster of one member with the data of a backup, and returns how many keys begin with "key-".
-func (c *cluster) restore(t *testing.T, b backup.Backup) int64 {
+// restoreAlone starts a new cluster of one member with the data of a snapshot.
+func (c *cluster) restoreAlone(t testing.TB, snapshot string) *cluster {
 	t.Helper()
 	alone := &cluster{folder: t.TempDir(), gates: c.gates, network: freeNetwork(t), authority: c.authority, files: c.files, ids: c.ids}
 	t.Cleanup(func() { alone.stop(t) })
 	h := alone.addHost(t)
 	output, err := run(t, []string{
-		filepath.Join(filepath.Dir(etcdBinary), "etcdutl"), "snapshot", "restore", filepath.Join(b.Folder, b.Snapshot), "--data-dir=" + h.data(),
+		filepath.Join(filepath.Dir(etcdBinary), "etcdutl"), "snapshot", "restore", snapshot, "--data-dir=" + h.data(),
 		"--name=" + h.name, "--initial-advertise-peer-urls=" + h.url(peerPort), "--initial-cluster=" + h.name + "=" + h.url(peerPort),
 	})
 	if err != nil {
 		t.Fatalf("restore: %v: %s", err, output)
 	}
 	alone.run(t, h)
+	alone.eventually(t, "the restored member serves", func(client *etcdclient.Client) error {
+		_, err := client.MemberList(t.Context(), []string{h.url(clientPort)})
+		return err
+	})
+	return alone
+}
+
+// restore returns how many keys of a backup begin with "key-".
+func (c *cluster) restore(t *testing.T, b backup.Backup) int64 {
+	t.Helper()
+	alone := c.restoreAlone(t, filepath.Join(b.Folder, b.Snapshot))
+	h := alone.hosts[0]
 	var count int64
 	alone.eventually(t, "the restored member serves", func(*etcdclient.Client) error {
 		return alone.at(t, h, func(conn *grpc.ClientConn) error {
