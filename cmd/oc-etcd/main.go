@@ -37,7 +37,7 @@ func newRoot(binary string) *cobra.Command {
 
 These commands change the cluster: replace creates and deletes control-plane Machines, hold and resume set and remove
 an annotation, backup writes to a host's disk, and rebuild deletes the Nodes of lost hosts. The others only read: explain,
-preflight and backups from the cluster, and recover, diff and verify from a backup.`,
+preflight and backups from the cluster, diff and verify from a backup, and recover and history from either.`,
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: name},
 	}
 	connection := new(command.Connection)
@@ -49,7 +49,8 @@ preflight and backups from the cluster, and recover, diff and verify from a back
 		backupcmd.NewTake(connection),
 		holdcmd.NewHold(connection),
 		holdcmd.NewResume(connection),
-		recoverCommand(),
+		recoverCommand(connection),
+		historyCommand(connection),
 		diffCommand(),
 		verifyCommand(),
 		rebuildCommand(connection),

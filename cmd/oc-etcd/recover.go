@@ -9,48 +9,64 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/yaml"
 
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/internal/objects"
 )
 
-func recoverCommand() *cobra.Command {
+func recoverCommand(connection *command.Connection) *cobra.Command {
 	var from, config string
+	var at journal.Target
+	var deleted bool
 	var request objects.Request
 	command := &cobra.Command{
-		Use:   "recover --from BACKUP [--namespace NAME] [TYPE[,TYPE...] [NAME...] | TYPE/NAME...]",
-		Short: "Print a namespace, a type or an object from a backup, as YAML for oc create",
-		Long: `Print a namespace, a type or an object from a backup, as YAML. It never writes to the cluster.
+		Use:   "recover (--before-deletion | --at TIME | --from BACKUP) [--namespace NAME] [TYPE[,TYPE...] [NAME...] | TYPE/NAME...]",
+		Short: "Print a namespace, a type or an object as it was, as YAML for oc create",
+		Long: `Print a namespace, a type or an object as it was, as YAML. It never writes to the cluster.
+With --before-deletion, --at or --revision it reads the journal: that of the running cluster, for which it needs permission
+to exec into pods in openshift-etcd, or that in the directory or bucket of --from. Otherwise it reads one backup.
+
 Load the output with oc create -f. After a client-side apply, your next deployment would delete the fields that its
 manifests do not have.
 
 What controllers make again and what had finished is left out, unless you name it as TYPE/NAME or add --all. The content
 of volumes does not come back, nor do objects that a KMS encrypted. The notes on standard error name each object that
-is left out or loses its status: read them first.`,
-		Example: `  oc etcd recover --from backup --namespace shop --secrets > shop.yaml
+is left out or loses its status: read them first.` + backupHelp,
+		Example: `  oc etcd recover --namespace shop --before-deletion --secrets > shop.yaml
+  oc etcd recover --namespace shop --at 2026-03-01T14:03:07Z deployment/web
   oc etcd recover --from backup --namespace shop configmap/settings secret/login
   oc etcd recover --from backup --namespace shop --raw kafka/orders
   oc etcd recover --from backup clusterrole/auditor`,
-		Args: func(_ *cobra.Command, arguments []string) (err error) {
+		Args: func(c *cobra.Command, arguments []string) (err error) {
 			switch request.Targets, err = objects.ParseTargets(arguments); {
-			case from == "":
-				return errors.New("name the backup with --from")
+			case checkFrom(c, from) != nil:
+				return checkFrom(c, from)
+			case deleted && at != (journal.Target{}):
+				return errors.New("--before-deletion finds the time by itself: leave out --at or --revision")
+			case from == "" && !deleted && at == (journal.Target{}):
+				return errors.New("name the backup with --from, or the moment with --before-deletion or --at")
 			case err != nil:
 				return err
 			case request.Namespace == "" && len(arguments) == 0:
 				return errors.New("name a namespace with --namespace, or a cluster-scoped TYPE or TYPE/NAME")
+			case deleted && request.Namespace == "" && request.Targets[0].Name == "":
+				return errors.New("--before-deletion needs what was deleted: a --namespace, or TYPE/NAME")
 			}
 			return nil
 		},
 	}
 	flags := command.Flags()
-	flags.StringVar(&from, "from", "", "the backup")
+	flags.StringVar(&from, "from", "", "the backup, or the directory or s3:// address with backups and their journal")
+	flags.BoolVar(&deleted, "before-deletion", false, "go back to just before the named objects, or else the namespace, were last deleted")
+	at.AddFlags(flags)
 	flags.StringVarP(&request.Namespace, "namespace", "n", "", "the namespace; leave it out for a cluster-scoped type")
 	flags.BoolVar(&request.Secrets, "secrets", false, "also print the namespace's Secrets, unencrypted")
 	flags.BoolVar(&request.All, "all", false, "leave nothing out: also print Secrets, events, and what is generated, finished or deleted")
 	flags.BoolVar(&request.Raw, "raw", false, "print objects as stored, with their status and all metadata; for reading, not for loading")
 	flags.StringVar(&config, "encryption-config", "", "file with the API server's EncryptionConfiguration, for a bare snapshot or database")
-	return readingBackups(command, func(ctx context.Context, open opener, _ []string) error {
+	return readingJournal(command, connection, func(ctx context.Context, options backupfile.Options, _ []string) error {
 		var given backupfile.Encryption
 		if flags.Changed("encryption-config") {
 			text, err := os.ReadFile(config)
@@ -63,7 +79,14 @@ is left out or loses its status: read them first.`,
 					"/etc/kubernetes/static-pod-resources/kube-apiserver-pod-REVISION/%s", config, backupfile.EncryptionFile)
 			}
 		}
-		b, err := open(from)
+		open := open
+		options.At = at
+		if deleted {
+			open = func(ctx context.Context, location string, options backupfile.Options) (*backupfile.Backup, error) {
+				return openBeforeDeletion(ctx, location, options, request)
+			}
+		}
+		b, err := open(ctx, from, options)
 		if err != nil {
 			return err
 		}

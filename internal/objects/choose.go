@@ -2,6 +2,7 @@ package objects
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"iter"
 	"maps"
@@ -49,6 +50,8 @@ func ParseTargets(arguments []string) (targets []Target, err error) {
 	}
 	return targets, nil
 }
+
+var errAmbiguous = errors.New("ambiguous")
 
 // categoryAll has the built-in types that `oc get all` lists.
 var categoryAll = []string{
@@ -143,7 +146,7 @@ func (r *recovery) match(t Target, types []string, where string) ([]keyspace.Key
 		matches = matches[i : i+1]
 	}
 	if slices.Sort(matches); len(matches) > 1 {
-		return nil, fmt.Errorf("type %q is ambiguous: name one of %s", t.Type, strings.Join(matches, ", "))
+		return nil, fmt.Errorf("type %q is %w: name one of %s", t.Type, errAmbiguous, strings.Join(matches, ", "))
 	}
 	if len(matches) == 0 {
 		return nil, fmt.Errorf("the backup has no objects of type %q %s; the closest types are: %s",

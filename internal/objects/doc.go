@@ -17,5 +17,7 @@
 //	version.go   built-in versions that are no longer served
 //	yaml.go      the YAML of one object
 //	recover.go   the order, the output and the notes
+//	trace.go     the versions of an object in the journal, and where its deletion began
+//	changes.go   prints those versions
 //	verify.go    whether a backup has the keys for its objects
 package objects

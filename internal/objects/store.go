@@ -28,6 +28,8 @@ type Source struct {
 	Scratch string
 	// Keys are those of kube-apiserver.
 	Keys []backupfile.Key
+	// LaterKeys, if set, returns those that Read has come across.
+	LaterKeys func() []backupfile.Key
 	// Log takes progress and notes.
 	Log io.Writer
 }
@@ -41,6 +43,8 @@ type store struct {
 	history  bool
 	keys     keyring
 	contents keyspace.Contents
+	// stored, if set, learns of each change that is kept.
+	stored func(keyspace.Key, database.Change, extent)
 }
 
 type group struct{ Type, Namespace string }
@@ -87,6 +91,9 @@ func (s *store) fill(ctx context.Context, from Source, keep func(keyspace.Key, d
 			at.deleted = c.Revision
 		}
 		s.index[g][strings.Clone(k.Name)] = at
+		if s.stored != nil {
+			s.stored(k, c, at)
+		}
 		n, err := out.Write(slices.Concat(c.Key, c.Value))
 		size += int64(n)
 		return err
@@ -98,6 +105,9 @@ func (s *store) fill(ctx context.Context, from Source, keep func(keyspace.Key, d
 	if err != nil {
 		s.close()
 		return err
+	}
+	if from.LaterKeys != nil {
+		s.keys.add(from.LaterKeys())
 	}
 	s.loadKeys()
 	return nil
@@ -201,11 +211,12 @@ func wrap(part map[string]any) *object {
 var errAbsent = errors.New("its value is not in the backup; use an earlier one")
 
 // get decrypts and decodes an object.
-func (s *store) get(k keyspace.Key) (*object, error) {
-	if !s.has(k) {
+func (s *store) get(k keyspace.Key) (*object, error) { return s.at(s.find(k)) }
+
+func (s *store) at(at extent) (*object, error) {
+	if at.key == 0 {
 		return nil, errAbsent
 	}
-	at := s.find(k)
 	record := make([]byte, at.key+at.value)
 	if _, err := s.file.ReadAt(record, at.offset); err != nil {
 		return nil, err

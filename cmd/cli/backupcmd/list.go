@@ -29,7 +29,8 @@ func NewList(connection *command.Connection) *cobra.Command {
 		Use:   "backups [s3://BUCKET]",
 		Short: "List the backups of all control-plane hosts and of the bucket",
 		Long: `List the backups of all control-plane hosts and of the bucket, with their age and size, and whether a test restore
-has proved them. It needs permission to exec into pods in openshift-etcd. Backups on a volume are not listed.
+has proved them, and the times that the journal can restore.
+It needs permission to exec into pods in openshift-etcd. Backups on a volume are not listed.
 
 With s3://BUCKET or s3://BUCKET/PREFIX it contacts no cluster, and lists the off-site copies of all clusters there. It
 takes the flags of verify, and needs only --settings.`,
@@ -53,7 +54,7 @@ takes the flags of verify, and needs only --settings.`,
 				if err != nil {
 					return err
 				}
-				all = backupfile.Merge(backupfile.ListOf(copies))
+				all = backupfile.Merge(backupfile.ListOf(copies), backupfile.JournalIn(c.Context(), copies, bucket))
 			} else {
 				hosts, err := findHosts(c.Context(), connection)
 				if err != nil {
@@ -77,8 +78,13 @@ takes the flags of verify, and needs only --settings.`,
 	return c
 }
 
-// list asks all hosts at once. Each also lists the bucket, so that one host which reaches it is enough.
+// list has each host list the bucket too, so that one host which reaches it is enough.
 func list(ctx context.Context, hosts []host) backupfile.List {
+	return backupfile.Merge(ask(ctx, hosts)...)
+}
+
+// ask asks all hosts at once.
+func ask(ctx context.Context, hosts []host, flags ...string) []backupfile.List {
 	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
 	lists := make([]backupfile.List, len(hosts))
@@ -86,7 +92,7 @@ func list(ctx context.Context, hosts []host) backupfile.List {
 	for i, h := range hosts {
 		asking.Go(func() {
 			var stdout, stderr bytes.Buffer
-			err := h.run(ctx, &stdout, &stderr, "list-backups", "--json")
+			err := h.run(ctx, &stdout, &stderr, append([]string{"list-backups", "--json"}, flags...)...)
 			if err == nil {
 				err = json.Unmarshal(stdout.Bytes(), &lists[i])
 			}
@@ -100,5 +106,5 @@ func list(ctx context.Context, hosts []host) backupfile.List {
 		})
 	}
 	asking.Wait()
-	return backupfile.Merge(lists...)
+	return lists
 }
