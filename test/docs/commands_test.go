@@ -23,7 +23,8 @@ var notPlayed = map[string]string{
 
 func TestScenariosRunTheCommandsOfTheManual(t *testing.T) {
 	const scenarios = "lab/internal/scenarios/scenario/builtin/manual-"
-	played := read(t, repository, scenarios+"routine.yaml") + read(t, repository, scenarios+"recovery.yaml")
+	played := read(t, repository, scenarios+"routine.yaml") + read(t, repository, scenarios+"recovery.yaml") +
+		read(t, repository, scenarios+"journal.yaml")
 	played = strings.ReplaceAll(played, "$$", "$")
 	// A take-over and an installation need a registry and OpenShift's own tools.
 	_, manual, found := strings.Cut(read(t, repository, "docs/install.md"), "</a>Roll back to the stock operator\n")
@@ -34,7 +35,7 @@ func TestScenariosRunTheCommandsOfTheManual(t *testing.T) {
 		manual += read(t, repository, "docs/"+page+".md")
 	}
 	command := regexp.MustCompile(`(?m)^ {4,}((?:oc|sudo|jq) .*?)(?:    # .*)?$`)
-	placeholder := regexp.MustCompile(`\b(NODE\d?|NAME|OLD|NEW)\b`)
+	placeholder := regexp.MustCompile(`\b(NODE\d?|NAME|TIME|OLD|NEW)\b`)
 	excused := map[string]bool{}
 	for _, match := range command.FindAllStringSubmatch(manual, -1) {
 		pattern := regexp.MustCompile(placeholder.ReplaceAllLiteralString(regexp.QuoteMeta(match[1]), `\S+`) + `\s`)

@@ -847,3 +847,20 @@
   - function: pkg/operator.adapt
     begin: return false
   breaks: RollingUpdate
+- scenario: restore-to-a-second
+  rule: R16.8
+  about: a restore to a second takes the end of the journal
+  changes:
+  - function: internal/journal.tickAt
+    begin: at = s.To
+  breaks: run bash second.sh judge
+- scenario: manual-journal
+  rule: R16.8
+  about: the state before a deletion is that of its tombstone
+  changes:
+  - function: internal/objects.trace.deletions
+    begin: |
+      if n := len(t.versions[k]); n > 0 {
+        return []span{{start: t.versions[k][n-1]}}, true, false
+      }
+  breaks: oc etcd recover --namespace shop --before-deletion
