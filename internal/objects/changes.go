@@ -106,7 +106,7 @@ func (h *History) print(t *trace, k keyspace.Key, v version, backup time.Time) e
 		uid = cmp.Or(keyspace.Printable(string(known.GetUID())), uid)
 	}
 	if change == "created" || change == "updated" {
-		managers = cmp.Or(keyspace.Printable(managersOf(o, h.before)), managers)
+		managers = cmp.Or(keyspace.Printable(managersOf(o, h.before, v.since)), managers)
 	}
 	if v.time.Sub(v.since) > journal.Tolerance {
 		managers += " (at any time after " + v.since.Format(time.RFC3339) + ")"
@@ -138,8 +138,9 @@ func nonZero(revision int64) any {
 }
 
 // managersOf returns the field managers whose entries are new. etcd does not know the user.
-func managersOf(o, before *object) string {
-	var names []string
+// A second write within a second leaves the entry's time as it was, so then it takes the only one of that time.
+func managersOf(o, before *object, since time.Time) string {
+	var names, recent []string
 	var known []map[string]any
 	if before != nil {
 		known = before.items("metadata", "managedFields")
@@ -151,11 +152,17 @@ func managersOf(o, before *object) string {
 				return wrap(e).text(name) != wrap(entry).text(name)
 			})
 		}
-		if name, ok := entry["manager"].(string); ok && !slices.ContainsFunc(known, same) && !slices.Contains(names, name) {
+		name := wrap(entry).text("manager")
+		if !slices.ContainsFunc(known, same) {
 			names = append(names, name)
+		} else if at, err := time.Parse(time.RFC3339, wrap(entry).text("time")); err == nil && since.Sub(at) < time.Second {
+			recent = append(recent, name)
 		}
 	}
-	return strings.Join(names, ",")
+	if recent = slices.Compact(recent); len(names) == 0 && len(recent) == 1 {
+		return recent[0]
+	}
+	return strings.Join(slices.Compact(names), ",")
 }
 
 // show returns the YAML that is compared.

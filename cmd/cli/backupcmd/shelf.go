@@ -14,8 +14,12 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 )
 
-// filesPerExec keeps the URL of an exec short enough for proxies.
-const filesPerExec = 40
+const (
+	// filesPerExec keeps the URL of an exec short enough for proxies.
+	filesPerExec = 40
+	// flushed is when the journal has a change that a script has made just before this command.
+	flushed = 1200 * time.Millisecond
+)
 
 // Shelf is the backups and journals of all hosts of a running cluster.
 type Shelf struct {
@@ -31,6 +35,7 @@ func (s *Shelf) List(ctx context.Context, _, _ time.Time) (all backupfile.List, 
 		if s.hosts, err = findHosts(ctx, s.Connection); err != nil {
 			return all, err
 		}
+		time.Sleep(flushed)
 	}
 	lists := ask(ctx, s.hosts, "--offsite=false")
 	all = backupfile.Merge(lists...)

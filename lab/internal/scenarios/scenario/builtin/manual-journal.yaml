@@ -30,7 +30,6 @@ steps:
       date -u +%FT%TZ >good
       sleep 1
       oc set image -n shop deployment/web etcd=etcd:bad
-      sleep 2
 - run:
     command:
     - bash
