@@ -138,8 +138,7 @@ func (k *keeper) upkeep(ctx context.Context) (bool, error) {
 	}
 	// A new backup takes room until an old one is pruned. A restore takes it only for a while, and may need any segment.
 	room := decide.JournalRoom(s)
-	busy := isLocked(k.DataDirectory) || files.Exists(filepath.Join(k.folder, trialFolder)) || isLocked(filepath.Join(k.folder, downloadFolder))
-	if k.shrinks = room < k.room && (busy || !k.shrinks); !k.shrinks {
+	if k.shrinks = room < k.room && (!k.shrinks || k.isRestoring(k.folder) || files.Exists(filepath.Join(k.folder, trialFolder))); !k.shrinks {
 		k.room = room
 	}
 	room = k.room

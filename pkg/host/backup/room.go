@@ -25,7 +25,7 @@ func (c Config) giveWay(from source, folder, proved string, surplus func(decide.
 	}
 	gone := surplus(s)
 	// A restore takes room only for a while, and may be reading any of the backups.
-	if len(gone) == 0 || isLocked(c.DataDirectory) || isLocked(filepath.Join(folder, downloadFolder)) {
+	if len(gone) == 0 || c.isRestoring(folder) {
 		return nil
 	}
 	c.logger().Warn("deleting old backups to keep a fifth of the disk free", "backups", gone, "freeMiB", s.Disk.Free>>20)
@@ -131,6 +131,10 @@ func (c Config) survey(from source, folder, proved string) ([]Backup, decide.Sit
 	_, journal := segmentFiles(folder)
 	s.Disk.Free += journal
 	return all, s, err
+}
+
+func (c Config) isRestoring(folder string) bool {
+	return isLocked(c.DataDirectory) || isLocked(filepath.Join(folder, downloadFolder))
 }
 
 // isLocked reports whether a directory may be locked, as a restore locks the data directory and a command its download.
