@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Records the series of test/alerts/recorded anew in the lab: of the tests that are named, or of all (55 minutes).
+# Records the series of test/alerts/recorded anew in the lab: of the tests that are named, or of all (an hour).
 # Each test keeps its interval and what it expects. Run `make build lab-parts` first.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

@@ -356,6 +356,26 @@ spec:
         summary: 'Node {{ $labels.node }} cannot copy its etcd backups off site: {{ $labels.reason }}.'
         description: The EtcdOffsiteBackupsCurrent condition of etcd/cluster has the error and the remedy. Local backups are not affected.
         runbook: docs/alerts.md#etcdoffsitebackupsfailing
+    # A rollout, a reboot or a defragmentation stops one host's journal for some minutes.
+    - alert: etcdJournalFailing
+      expr: max by (node, reason) (openshift_etcd_journal_failed{job="etcd"})
+      for: 15m
+      labels: {severity: warning, namespace: openshift-etcd}
+      annotations:
+        summary: 'The etcd journal of node {{ $labels.node }} is late or wrong: {{ $labels.reason }}.'
+        description: The EtcdJournalCurrent condition of etcd/cluster has the cause and the remedy. Backups are not affected.
+        runbook: docs/alerts.md#etcdjournalfailing
+    # The gaps of all hosts overlap. One that has not been scraped for a while may still have that time.
+    - alert: etcdJournalGap
+      expr: >-
+        max(openshift_etcd_journal_gap_timestamp_seconds{job="etcd"})
+        < min(last_over_time(openshift_etcd_journal_since_timestamp_seconds{job="etcd"}[30m]))
+      for: 5m
+      labels: {severity: warning, namespace: openshift-etcd}
+      annotations:
+        summary: No host's etcd journal can restore the time after {{ $value | humanizeTimestamp }}, up to the next backup.
+        description: '`oc etcd backups` lists the times that can be restored. Backups are not affected.'
+        runbook: docs/alerts.md#etcdjournalgap
     # The operator renews everything that has less than 400 days left.
     - alert: etcdCertificateRenewalLate
       expr: min by (secret) (openshift_etcd_operator_certificate_expiration_days) < 365

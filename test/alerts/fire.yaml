@@ -372,6 +372,26 @@ tests:
     - {labels: '{alertname="etcdSignerCAExpirationWarning",severity="warning",name="metrics-signer-ca"}', value: 1}
     - {labels: '{alertname="etcdSignerCAExpirationCritical",severity="critical",name="metrics-signer-ca"}', value: 1}
 
+- name: One journal is late for long and another briefly. The gaps of the two hosts overlap only from minute 20 on.
+  interval: 1m
+  input_series:
+  - {series: 'openshift_etcd_journal_failed{job="etcd",node="a",reason="JournalLate"}', values: 1x30}
+  - {series: 'openshift_etcd_journal_failed{job="etcd",node="b",reason="JournalLate"}', values: _x10 1x10 stale}
+  - {series: 'openshift_etcd_journal_gap_timestamp_seconds{job="etcd",node="a"}', values: 100x30}
+  - {series: 'openshift_etcd_journal_since_timestamp_seconds{job="etcd",node="a"}', values: 200x19 400x10}
+  - {series: 'openshift_etcd_journal_gap_timestamp_seconds{job="etcd",node="b"}', values: 300x30}
+  - {series: 'openshift_etcd_journal_since_timestamp_seconds{job="etcd",node="b"}', values: 400x30}
+  promql_expr_test:
+  - expr: count by (alertname, severity, node) (ALERTS{alertstate="firing",alertname=~"etcdJournal.*"})
+    eval_time: 19m
+    exp_samples:
+    - {labels: '{alertname="etcdJournalFailing",severity="warning",node="a"}', value: 1}
+  - expr: count by (alertname, severity, node) (ALERTS{alertstate="firing",alertname=~"etcdJournal.*"})
+    eval_time: 28m
+    exp_samples:
+    - {labels: '{alertname="etcdJournalFailing",severity="warning",node="a"}', value: 1}
+    - {labels: '{alertname="etcdJournalGap",severity="warning"}', value: 1}
+
 - name: The object store fails for changing reasons, and for another host only briefly.
   interval: 1m
   input_series:

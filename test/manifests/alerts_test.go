@@ -119,12 +119,13 @@ func TestAlertsOfTheFormerOperatorAreThere(t *testing.T) {
 
 var (
 	ourMetric    = regexp.MustCompile(`\bopenshift_etcd[_:][\w:]+`)
-	memberMetric = regexp.MustCompile(`\b(etcd|grpc_server|process|openshift_etcd_last|openshift_etcd_offsite|openshift_etcd_stored)_\w+`)
+	memberMetric = regexp.MustCompile(`\b(etcd|grpc_server|process|openshift_etcd_last|openshift_etcd_offsite|openshift_etcd_journal|openshift_etcd_stored)_\w+`)
 )
 
 // test/integration/etcd asks members for the metrics of etcd.
 func TestMetricsThatMonitoringNamesAreExposed(t *testing.T) {
-	host, failing := t.TempDir(), []byte(`{"offsite": {"reason": "OffsiteStoreFull"}}`)
+	host, failing := t.TempDir(), []byte(`{"offsite": {"reason": "OffsiteStoreFull"},
+		"journal": {"reason": "JournalLate", "since": "2026-03-01T12:00:00Z", "gap": "2026-03-01T11:00:00Z"}}`)
 	if err := os.WriteFile(filepath.Join(host, backup.StatusFile), failing, 0o600); err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,404 @@
+# hack/record-alerts.sh has recorded this in scenario journal-fails. People write the interval, and the expected samples at the end.
+rule_files: [../rules.yaml]
+evaluation_interval: 5m0s
+tests:
+- interval: 5m0s
+  input_series:
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '_x1 455 479 484 498 513 524 536 551 564 578 588 599 607+11x2 637 644 652 657 668 676+10x2 707 719 728 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-0"}', values: '_x1 457 481 487 501 516 527 539 554 567 581 591 602 611+11x2 641 648 656 661 672 680+10x2 711 723 732 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-0"}', values: '_x1 461 485 491 505 520 531 543 558 571 585 597 608 617+11x2 647 654 663 668 679 688+10x2 719 731 740 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-0"}', values: '_x1 463 487 493 507 522 533 545 561 574 588 600 611 620+11x2 650+9x2 674 685+10x3 726 738 747 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-0"}', values: '_x1 463 487 493 507 522+12x2 562 575 589 601 612 621+11x2 651+9x2 676 687+10x2 718 729 741 750 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-0"}', values: '_x1 464 488 494 508 523+12x2 563 576 590 602 613 622+11x2 652+9x2 677 688+10x2 719 730 742 751 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '_x1 464 488 494 508 523+12x2 563 576 590 602 613 622+11x2 652+9x2 677 688+10x2 719 730 742 751 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '_x1 457 482 488 500 515 527 540+14x3 594 605 615 627+8x3 660 666 675 683 693+11x2 724 734 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-1"}', values: '_x1 458 484 490 502 517 529 542+14x3 596 607 617 629+8x3 662 668 677 685 695+11x2 727 737 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-1"}', values: '_x1 460 487 493 505 520 532 545+14x3 599 610 620 632+8x3 665 672 682 691+11x4 745 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-1"}', values: '_x1 464 491 497 510 525 537 550+14x3 605 616 626 638 647+8x2 672 679+10x2 710+11x3 753 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-1"}', values: '_x1 465 492 498 511 526 538 551 566+14x2 607 618 628 640 649+8x2 674 681+10x2 712+11x3 755 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '_x1 465 492 498 511 526 538 551 566+14x2 607 618 628 640 649+8x2 674 681+10x2 712+11x3 755 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '454 454 484 501 517 529 540 555 567 582+11x2 613 625 636 643 652 659 667 674 683 693 704+12x2 736 747 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.002",node="master-2"}', values: '457 457 487 506 522 534 545 560 572 587+11x2 618 630 641 648 657+8x2 680 689 699+12x3 743 754 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.004",node="master-2"}', values: '462 462 493 512 528 540 551 566 578 593+11x2 624 636 647 654 664+8x3 697 707+12x3 751 762 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.008",node="master-2"}', values: '466 466 499 518 534 547 558 573 586 601+11x2 632 644 655 662 672+8x3 705 715+12x3 759 770 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.016",node="master-2"}', values: '467 467 500 519 535 548 559 574 587 602+11x2 633 645 656 663 673+8x3 706 716+12x3 760 771 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.032",node="master-2"}', values: '467 467 500 519 535 548 559 574 587 602+11x2 633 645 656 663 673+8x3 706 716+12x3 760 771 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="0.064",node="master-2"}', values: '468 468 501 520 536 549 560 575 588 603+11x2 634 646 657 665 675+8x3 708 718+12x3 762 773 stale'}
+  - {series: 'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '468 468 501 520 536 549 560 575 588 603+11x2 634 646 657 665 675+8x3 708 718+12x3 762 773 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-0"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-0"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-1"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-1"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="0.001",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",le="+Inf",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-0"}', values: '_x1 3538944+0x25 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-1"}', values: '_x1 3653632+0x25 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",node="master-2"}', values: '3629056+0x26 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-0"}', values: '_x1 1613824 1773568 1785856+57344x2 2011136 2060288 2093056 2138112 2199552 2252800+28672x2 2330624 2342912 2359296 2379776 2404352 2420736 2441216 2445312 2482176 2502656 2543616 2568192 2584576 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-1"}', values: '_x1 1589248 1789952 1765376 1847296 1892352 2015232 2080768 2097152 2142208 2203648 2293760 2293760 2306048 2334720 2351104 2371584 2387968 2412544+20480x4 2510848 2555904 2576384 2592768 stale'}
+  - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",node="master-2"}', values: '1626112 1626112 1761280 1835008 1904640 1994752 2048000 2080768 2158592 2207744 2236416 2277376 2301952 2338816 2347008 2347008 2387968 2367488 2428928 2428928 2461696 2486272 2506752 2551808 2576384 2584576 2613248 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="4fe026207995a320",job="etcd",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="b83f7752604dc923",job="etcd",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_network_known_peers{Local="4fe026207995a320",Remote="c35b71d297498dc2",job="etcd",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="4fe026207995a320",job="etcd",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="b83f7752604dc923",job="etcd",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'etcd_network_known_peers{Local="b83f7752604dc923",Remote="c35b71d297498dc2",job="etcd",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="4fe026207995a320",job="etcd",node="master-1"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="b83f7752604dc923",job="etcd",node="master-1"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_network_known_peers{Local="c35b71d297498dc2",Remote="c35b71d297498dc2",job="etcd",node="master-1"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-1"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-1"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-1"}', values: '_x1 1+0x4 2+0x5 3+0x5 4+0x5 5+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-1"}', values: '_x1 2+0x4 3+0x5 5+0x5 6+0x5 7+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-1"}', values: '_x1 6+0x4 8+0x5 10+0x5 12+0x5 14+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.2048",node="master-1"}', values: '_x1 8+0x4 10+0x5 12+0x5 14+0x5 16+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-1"}', values: '_x1 8+0x4 10+0x5 12+0x5 14+0x5 16+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0001",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0064",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0128",node="master-2"}', values: '3+0x9 4+0x16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0256",node="master-2"}', values: '7+0x3 8+0x5 9+0x5 10+0x5 11+0x4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.0512",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 13+0x5 14+0x4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="0.1024",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="4fe026207995a320",job="etcd",le="+Inf",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-0"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0064",node="master-0"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-0"}', values: '_x1 1+0x3 2+0x21 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-0"}', values: '_x1 7+0x3 8+0x5 9+0x5 10+0x5 11+0x3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-0"}', values: '_x1 8+0x3 10+0x5 12+0x5 13+0x5 14+0x3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-0"}', values: '_x1 8+0x3 10+0x5 12+0x5 14+0x5 16+0x3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-0"}', values: '_x1 8+0x3 10+0x5 12+0x5 14+0x5 16+0x3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0001",node="master-1"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0128",node="master-1"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0256",node="master-1"}', values: '_x1 0+0x4 1+0x5 2+0x5 3+0x5 4+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.0512",node="master-1"}', values: '_x1 2+0x4 3+0x5 5+0x5 6+0x5 7+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.1024",node="master-1"}', values: '_x1 6+0x4 8+0x5 10+0x5 12+0x5 14+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="0.2048",node="master-1"}', values: '_x1 8+0x4 10+0x5 12+0x5 14+0x5 16+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="b83f7752604dc923",job="etcd",le="+Inf",node="master-1"}', values: '_x1 8+0x4 10+0x5 12+0x5 14+0x5 16+0x2 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-0"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0064",node="master-0"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-0"}', values: '_x1 3+0x25 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-0"}', values: '_x1 7+0x3 8+0x5 9+0x5 10+0x5 11+0x3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-0"}', values: '_x1 8+0x3 10+0x5 12+0x5 13+0x5 14+0x3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-0"}', values: '_x1 8+0x3 10+0x5 12+0x5 14+0x5 16+0x3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-0"}', values: '_x1 8+0x3 10+0x5 12+0x5 14+0x5 16+0x3 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0001",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0032",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0064",node="master-2"}', values: '2+0x26 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0128",node="master-2"}', values: '5+0x3 6+0x5 7+0x16 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0256",node="master-2"}', values: '7+0x3 8+0x5 9+0x5 10+0x5 11+0x4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.0512",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 13+0x5 14+0x4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="0.1024",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x4 stale'}
+  - {series: 'etcd_network_peer_round_trip_time_seconds_bucket{To="c35b71d297498dc2",job="etcd",le="+Inf",node="master-2"}', values: '8+0x3 10+0x5 12+0x5 14+0x5 16+0x4 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-1"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_server_has_leader{job="etcd",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-0",server_id="4fe026207995a320"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-1",server_id="c35b71d297498dc2"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_server_id{job="etcd",node="master-2",server_id="b83f7752604dc923"}', values: '1+0x26 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-1"}', values: '_x1 1+0x25 stale'}
+  - {series: 'etcd_server_leader_changes_seen_total{job="etcd",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-0"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-1"}', values: '_x1 0+0x25 stale'}
+  - {series: 'etcd_server_proposals_failed_total{job="etcd",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-0"}', values: '_x1 8589934592+0x25 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-1"}', values: '_x1 8589934592+0x25 stale'}
+  - {series: 'etcd_server_quota_backend_bytes{job="etcd",node="master-2"}', values: '8589934592+0x26 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Range",job="etcd",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-0"}', values: '_x1 4+0x4 5+0x20 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-1"}', values: '_x1 3+0x4 4+0x20 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="Canceled",grpc_method="Watch",job="etcd",node="master-2"}', values: '3+0x4 4+0x21 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-0"}', values: '_x1 27 28 28+1x3 33 33 34 34 35 38 44+0x9 45 48 54 54 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Alarm",job="etcd",node="master-2"}', values: '2 2 3+0x24 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Compact",job="etcd",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="HashKV",job="etcd",node="master-0"}', values: '_x1 9+0x25 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="HashKV",job="etcd",node="master-1"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="HashKV",job="etcd",node="master-2"}', values: '6+0x26 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="LeaseGrant",job="etcd",node="master-1"}', values: '_x1 20 22+0x2 24 24 26 26 28 29 31 31 33 33 35 35 37 37 39 39 41 41 43 43 45 45 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="LeaseTimeToLive",job="etcd",node="master-0"}', values: '_x1 12 14+0x2 16+0x21 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="LeaseTimeToLive",job="etcd",node="master-1"}', values: '_x1 12 14+0x2 16+0x21 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="LeaseTimeToLive",job="etcd",node="master-2"}', values: '12 12 14 14 16+0x22 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-0"}', values: '_x1 354 392 405 427 453+27x2 536 559+26x2 639+26x2 716 739 758 782 807+24x2 880+26x2 959 985 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-1"}', values: '_x1 243 277 284 301 323 342 363 383 404 424+21x2 489 509 530 549 569 588 609 629 651 670+21x2 735 755 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="MemberList",job="etcd",node="master-2"}', values: '238 238 275 299+20x2 360 382 401+20x2 464 486 506 527 547+19x2 605+21x2 667 687+22x2 752 772 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Put",job="etcd",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Put",job="etcd",node="master-2"}', values: '3+0x26 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-0"}', values: '_x1 1200 1279 1303 1355 1404 1461 1512 1562 1606 1653 1698 1746 1800 1845 1889 1925 1955 1998 2047 2090 2128 2172 2217 2269 2323 2370 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-1"}', values: '_x1 971 1052 1068 1113 1164+44x2 1289 1334 1374 1416 1455 1500 1538 1577 1609 1639 1674 1716 1754 1795 1831 1872 1910 1956 1992 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",job="etcd",node="master-2"}', values: '816 816 874 909 946 978+29x2 1062 1087 1117 1145 1177 1206 1234 1257 1279 1302 1329 1355 1383 1406 1437 1464 1497 1526 1554 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-0"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-1"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Snapshot",job="etcd",node="master-2"}', values: '2+0x26 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-0"}', values: '_x1 362 399 413 435 460 488 515 543 567+26x2 646 677 703 727 750 770 793 819 844+24x2 919 944 976 1002 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-1"}', values: '_x1 356 396 405 428 456 482 510 534 562 587+26x2 672 697 721 743 764 787 812 836 861 885+26x2 970 995 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Status",job="etcd",node="master-2"}', values: '359 359 404 435 459 487 514 542 566 593+26x2 678 704 728 750 771 793 817+25x2 891 917 944 975 1001 1026 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-0"}', values: '_x1 353 366 370 379 387 397 405 418 425 434 441+9x2 470+8x2 493+8x2 518 528 536 546+9x2 572 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-1"}', values: '_x1 331 345 346+7x2 363+5x2 380+5x2 390 392 392 394 395 397 397 399 399 401 401 403 403 405 405 stale'}
+  - {series: 'grpc_server_handled_total{grpc_code="OK",grpc_method="Txn",job="etcd",node="master-2"}', values: '218 218 219+0x24 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-0"}', values: '_x1 4+0x4 5+0x5 6 7+0x10 9+0x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.01",node="master-0"}', values: '_x1 8+0x2 9+1x3 12 13+0x2 16 20+0x10 22 23 23 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.025",node="master-0"}', values: '_x1 19 20 20+1x4 24 25 25 26 29 34+0x9 35+3x2 41 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.05",node="master-0"}', values: '_x1 25 26 26+1x3 31 31 32 32 33 36 42+0x9 43 46 52 52 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.1",node="master-0"}', values: '_x1 26 27 27+1x3 32 32 33 33 34 37 43+0x9 44 47 53 53 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.25",node="master-0"}', values: '_x1 27 28 28+1x3 33 33 34 34 35 38 44+0x9 45 48 54 54 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-0"}', values: '_x1 27 28 28+1x3 33 33 34 34 35 38 44+0x9 45 48 54 54 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="0.005",node="master-2"}', values: '2 2 3+0x24 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Alarm",job="etcd",le="+Inf",node="master-2"}', values: '2 2 3+0x24 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.005",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.1",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="0.25",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Compact",job="etcd",le="+Inf",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.005",node="master-0"}', values: '_x1 8+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.01",node="master-0"}', values: '_x1 8+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.025",node="master-0"}', values: '_x1 9+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="+Inf",node="master-0"}', values: '_x1 9+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.005",node="master-1"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="+Inf",node="master-1"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.005",node="master-2"}', values: '5+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.01",node="master-2"}', values: '5+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="0.025",node="master-2"}', values: '6+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="HashKV",job="etcd",le="+Inf",node="master-2"}', values: '6+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.005",node="master-1"}', values: '_x1 11 12+0x2 13+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.01",node="master-1"}', values: '_x1 14 16+0x2 18+0x3 20 20 22 22 23+0x9 24+0x3 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.025",node="master-1"}', values: '_x1 20 22+0x2 24 24 26 26 28 29 31 31 32 32 34 34 36 36 37 37 39 39 41 41 42 42 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="0.05",node="master-1"}', values: '_x1 20 22+0x2 24 24 26 26 28 29 31 31 33 33 35 35 37 37 39 39 41 41 43 43 45 45 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseGrant",job="etcd",le="+Inf",node="master-1"}', values: '_x1 20 22+0x2 24 24 26 26 28 29 31 31 33 33 35 35 37 37 39 39 41 41 43 43 45 45 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.005",node="master-0"}', values: '_x1 5+0x3 7+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.01",node="master-0"}', values: '_x1 7 8+0x2 10+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.025",node="master-0"}', values: '_x1 10 11+0x2 13+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.05",node="master-0"}', values: '_x1 11 13+0x2 15+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.1",node="master-0"}', values: '_x1 12 14+0x2 16+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="+Inf",node="master-0"}', values: '_x1 12 14+0x2 16+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.005",node="master-1"}', values: '_x1 9+0x3 11+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.01",node="master-1"}', values: '_x1 10 11+0x2 13+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.025",node="master-1"}', values: '_x1 10 11+0x2 13+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.05",node="master-1"}', values: '_x1 10 12+0x2 14+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.1",node="master-1"}', values: '_x1 11 13+0x2 15+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.25",node="master-1"}', values: '_x1 12 14+0x2 16+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="+Inf",node="master-1"}', values: '_x1 12 14+0x2 16+0x21 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="0.005",node="master-2"}', values: '12 12 14 14 16+0x22 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="LeaseTimeToLive",job="etcd",le="+Inf",node="master-2"}', values: '12 12 14 14 16+0x22 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-0"}', values: '_x1 309 344 356 376 400 427 451 474 495 519 539 563 588 612+20x2 670 690 713 734 756 777 800 824 847 869 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-0"}', values: '_x1 328 363 376 398 422 449 475 500 521 546 570 597 623 648+20x2 706 727 750 771+22x2 840 865 889 914 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-0"}', values: '_x1 344 382 395 417 443+27x2 525 547 572 598 626+26x2 701 722 740 764 789+23x2 857+26x2 934 960 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-0"}', values: '_x1 348 386 399 421 447+27x2 529 551+26x2 631+26x2 707 728 747 771 796 819 843 866+26x2 945 971 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-0"}', values: '_x1 353 391 404 426 452+27x2 535 558+26x2 638+26x2 714 736 755 779 804+24x3 902 928 955 981 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.25",node="master-0"}', values: '_x1 354 392 405 427 453+27x2 536 559+26x2 639+26x2 716 739 758 782 807+24x2 880+26x2 959 985 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-0"}', values: '_x1 354 392 405 427 453+27x2 536 559+26x2 639+26x2 716 739 758 782 807+24x2 880+26x2 959 985 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-1"}', values: '_x1 232 265 272 289 310 329+20x5 450 472+20x2 531+19x2 589 609 630+19x2 688+20x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-1"}', values: '_x1 233 266 273 290 311 330 351 371 392 412+21x2 476+20x2 535+19x2 594 614 635+19x2 693+20x2 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-1"}', values: '_x1 240 274 281 298 320 339 360 380 401 421+21x2 486 506 527+19x3 605 625 646 665 685 706 728 748 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-1"}', values: '_x1 242 276 283 300 322 341 362 382 403 423+21x2 488 508 529+19x3 607 627 649 668+21x2 733 753 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-1"}', values: '_x1 243 277 284 301 323 342 363 383 404 424+21x2 489 509 530+19x3 608 628 650 669+21x2 734 754 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.25",node="master-1"}', values: '_x1 243 277 284 301 323 342 363 383 404 424+21x2 489 509 530 549 569 588 609 629 651 670+21x2 735 755 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-1"}', values: '_x1 243 277 284 301 323 342 363 383 404 424+21x2 489 509 530 549 569 588 609 629 651 670+21x2 735 755 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.005",node="master-2"}', values: '226 226 263 286+20x2 347 369 388+20x2 450 472 492 513 532+18x3 606 627 646 666 688+21x2 750 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.01",node="master-2"}', values: '231 231 268 291+20x2 352 374 393 413 434+22x2 498 519 538+18x2 593+21x2 654 674 696+21x2 758 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.025",node="master-2"}', values: '232 232 269 292+20x2 353 375 394 414 435+22x2 499 520+19x3 597+21x2 659 679+22x2 744 764 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.05",node="master-2"}', values: '234 234 271 295+20x2 356 378 397 417 438+22x2 502 523 543+19x2 601+21x2 663 683+22x2 748 768 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="0.1",node="master-2"}', values: '238 238 275 299+20x2 360 382 401 421 442+22x2 506 527 547+19x2 605+21x2 667 687+22x2 752 772 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="MemberList",job="etcd",le="+Inf",node="master-2"}', values: '238 238 275 299+20x2 360 382 401 421 442+22x2 506 527 547+19x2 605+21x2 667 687+22x2 752 772 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.005",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="+Inf",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="0.005",node="master-2"}', values: '3+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Put",job="etcd",le="+Inf",node="master-2"}', values: '3+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-0"}', values: '_x1 699 734 744 776 807 835 860 882 910 941 959 988 1022 1057 1068 1076 1083 1093 1104 1117 1124 1136 1151 1188 1203 1225 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-0"}', values: '_x1 922 982 997 1041 1082 1121+36x2 1230 1272 1299 1338 1381 1419 1447 1466 1483 1509 1532 1556 1577+26x2 1673 1698 1734 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-0"}', values: '_x1 1118 1193 1213 1262 1307 1359 1406 1451 1495 1540 1579 1626 1678 1720 1756 1786 1812 1846 1885 1919 1952 1988 2032 2081 2122 2167 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-0"}', values: '_x1 1171 1248 1269 1319 1367 1422 1472 1519 1563 1609 1651 1699 1752 1795 1836 1870 1898 1936 1983 2024 2062 2102 2147 2198 2245 2291 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-0"}', values: '_x1 1192 1271 1294 1346 1395 1451 1501 1550 1594 1641 1686 1734 1788 1833 1876 1911 1940 1983 2032 2074 2112 2156 2201 2253 2304 2351 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-0"}', values: '_x1 1201 1280 1304 1356 1405 1462 1513 1563 1607 1654 1699 1747 1801 1846 1890 1926 1956 1999 2049 2091 2129 2173 2218 2270 2324 2371 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-0"}', values: '_x1 1201 1280 1304 1356 1405 1462 1513 1563 1607 1654 1699 1747 1801 1846 1890 1926 1956 1999 2049 2091 2129 2173 2218 2270 2324 2371 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-1"}', values: '_x1 558 592 600 632 658 680 699 720 746 774 790 813 838 860 869 873+8x3 909+6x2 937 964 979 998 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-1"}', values: '_x1 755 807 820 857 897 932+30x2 1029 1063 1093 1121 1157 1184 1202+13x3 1266 1283 1307 1326 1353 1385 1413 1442 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-1"}', values: '_x1 914 986 1001 1042 1090 1132 1172 1207 1252 1290 1329 1366 1409 1445 1474 1499 1525 1555+33x2 1656 1688 1728 1764 1801 1836 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-1"}', values: '_x1 949 1025 1041 1085 1135+43x2 1257 1302+40x2 1421 1465 1502 1538 1566 1593 1626 1666 1702 1743 1777 1818 1856 1898 1933 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-1"}', values: '_x1 967 1047 1063 1108 1159+44x2 1283 1328 1368 1409 1448 1493 1531 1570 1600 1628 1662 1703 1741 1782 1818 1859 1897 1942 1978 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.25",node="master-1"}', values: '_x1 971 1052 1068 1113 1164+44x2 1289 1334 1374 1416 1455 1500 1538 1577 1609 1639 1674 1716 1754 1795 1831 1872 1910 1956 1992 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-1"}', values: '_x1 971 1052 1068 1113 1164+44x2 1289 1334 1374 1416 1455 1500 1538 1577 1609 1639 1674 1716 1754 1795 1831 1872 1910 1956 1992 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.005",node="master-2"}', values: '629 629 672 701 731 757 780 799 819 840 864 884 910 934 950+9x2 980 995 1009 1025 1039 1059 1084 1100 1121 1141 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.01",node="master-2"}', values: '731 731 785 818 853 884 912 938+25x2 1017 1043 1074 1099 1121 1139 1153 1170 1194 1215 1237 1257+27x2 1334 1359 1385 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.025",node="master-2"}', values: '794 794 852 886 923 955+29x2 1039 1064 1094 1121 1153 1181 1208 1229 1251 1272 1299 1325 1353 1376 1406 1433 1465 1494 1522 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.05",node="master-2"}', values: '809 809 867 902 939 971+29x2 1055 1080 1110 1137 1169 1198 1226+22x3 1319 1345 1373 1396 1427 1454 1487 1516 1544 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="0.1",node="master-2"}', values: '816 816 874 909 946 978+29x2 1062 1087 1117 1145 1177 1206 1234 1257 1279 1302 1329 1355 1383 1406 1437 1464 1497 1526 1554 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Range",job="etcd",le="+Inf",node="master-2"}', values: '816 816 874 909 946 978+29x2 1062 1087 1117 1145 1177 1206 1234 1257 1279 1302 1329 1355 1383 1406 1437 1464 1497 1526 1554 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.5",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="1",node="master-0"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-0"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-1"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="1",node="master-1"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="2.5",node="master-1"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-1"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.005",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="0.5",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="1",node="master-2"}', values: '2+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Snapshot",job="etcd",le="+Inf",node="master-2"}', values: '2+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-0"}', values: '_x1 362 398 412 434 459 487 514 542 566+26x3 675 701 725 748 768 790 816 841+24x2 916 941 973 999 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-0"}', values: '_x1 363 399 413 435 460 488 515 543 567+26x3 676 702 726 749 769 792 818 843+24x2 918 943 975 1001 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.025",node="master-0"}', values: '_x1 363 399 413 435 460 488 515 543 567+26x2 646 677 703 727 750 770 793 819 844+24x2 919 944 976 1002 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-0"}', values: '_x1 363 399 413 435 460 488 515 543 567+26x2 646 677 703 727 750 770 793 819 844+24x2 919 944 976 1002 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-1"}', values: '_x1 356 396 405 428 456 482 510 534 562 587+26x2 672 697 721 743 764 787 812 836 861 885+26x2 969 994 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-1"}', values: '_x1 356 396 405 428 456 482 510 534 562 587+26x2 672 697 721 743 764 787 812 836 861 885+26x2 970 995 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-1"}', values: '_x1 356 396 405 428 456 482 510 534 562 587+26x2 672 697 721 743 764 787 812 836 861 885+26x2 970 995 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.005",node="master-2"}', values: '358 358 403 434 458 486 512 539 563 590+26x2 675 701 725 747+21x2 813+25x2 887 913 940 971 997 1022 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="0.01",node="master-2"}', values: '359 359 404 435 459 487 514 542 566 593+26x2 678 704 728 750 771 793 817+25x2 891 917 944 975 1001 1026 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Status",job="etcd",le="+Inf",node="master-2"}', values: '359 359 404 435 459 487 514 542 566 593+26x2 678 704 728 750 771 793 817+25x2 891 917 944 975 1001 1026 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-0"}', values: '_x1 204 210 210 211 213 216 218+3x2 232+4x2 241 247 249 249 251+0x2 252+1x2 257 261 261 265 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-0"}', values: '_x1 289 297 297 302 308 312+3x2 323 331 335+7x3 359 359 362 364 365 367 371 374 378 386 387 392 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-0"}', values: '_x1 337 350 354 363 369 377 383 391 397 405 412 421 429 438 444 448 453 460 463 468 475 479 487 496 501 508 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-0"}', values: '_x1 348 361 365 374 382 392 400 411 418 427 434+9x2 463 469+7x2 491 499+9x2 523+9x2 548 556 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-0"}', values: '_x1 353 366 370 379 387 397 405 417 424 433 440+9x2 469+8x2 492+8x2 517 527 535 545+9x2 571 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.25",node="master-0"}', values: '_x1 353 366 370 379 387 397 405 418 425 434 441+9x2 470+8x2 493+8x2 518 528 536 546+9x2 572 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-0"}', values: '_x1 353 366 370 379 387 397 405 418 425 434 441+9x2 470+8x2 493+8x2 518 528 536 546+9x2 572 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-1"}', values: '_x1 181 183 183 186 191 192 195+2x3 201 201 202+0x5 203+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-1"}', values: '_x1 280 290 291 296 302 305 310 314 320 324 326 326 328+0x5 330+0x7 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-1"}', values: '_x1 320 331 332 338 345 348 353 357 364+5x2 374 376 376 378 378 380 380 382+0x3 384 384 385 385 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-1"}', values: '_x1 327 338 339+7x2 356 361 365 372+5x2 382 384 384 386 387 389 389 391 391 393 393 395 395 397 397 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-1"}', values: '_x1 331 345 346+7x2 363+5x2 380+5x2 390 392 392 394 395 397 397 399 399 401 401 403 403 405 405 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-1"}', values: '_x1 331 345 346+7x2 363+5x2 380+5x2 390 392 392 394 395 397 397 399 399 401 401 403 403 405 405 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.005",node="master-2"}', values: '179+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.01",node="master-2"}', values: '191 191 192+0x24 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.025",node="master-2"}', values: '211 211 212+0x24 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.05",node="master-2"}', values: '216 216 217+0x24 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="0.1",node="master-2"}', values: '218 218 219+0x24 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Txn",job="etcd",le="+Inf",node="master-2"}', values: '218 218 219+0x24 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-0"}', values: '_x1 0+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.05",node="master-0"}', values: '_x1 0+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.1",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.25",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.5",node="master-0"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-0"}', values: '_x1 2+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-0"}', values: '_x1 4+0x4 5+0x20 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-1"}', values: '_x1 0+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.1",node="master-1"}', values: '_x1 0+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.25",node="master-1"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-1"}', values: '_x1 1+0x25 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-1"}', values: '_x1 3+0x4 4+0x20 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.005",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.05",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="0.1",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="10",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'grpc_server_handling_seconds_bucket{grpc_method="Watch",job="etcd",le="+Inf",node="master-2"}', values: '3+0x4 4+0x21 stale'}
+  - {series: 'openshift_etcd_journal_failed{job="etcd",node="master-0",reason="JournalWaitsForRoom"}', values: '_x6 1+0x20 stale'}
+  - {series: 'openshift_etcd_journal_failed{job="etcd",node="master-1",reason="JournalWaitsForRoom"}', values: '_x6 1+0x20 stale'}
+  - {series: 'openshift_etcd_journal_failed{job="etcd",node="master-2",reason="JournalWaitsForRoom"}', values: '_x5 1+0x21 stale'}
+  - {series: 'openshift_etcd_journal_gap_timestamp_seconds{job="etcd",node="master-0"}', values: '_x3 839+295x2 stale'}
+  - {series: 'openshift_etcd_journal_gap_timestamp_seconds{job="etcd",node="master-1"}', values: '_x2 545+295x3 stale'}
+  - {series: 'openshift_etcd_journal_gap_timestamp_seconds{job="etcd",node="master-2"}', values: '_x2 545+295x2 stale'}
+  - {series: 'openshift_etcd_journal_since_timestamp_seconds{job="etcd",node="master-0"}', values: '_x1 289 584 883+295x2 stale'}
+  - {series: 'openshift_etcd_journal_since_timestamp_seconds{job="etcd",node="master-1"}', values: '_x1 288 586+295x3 stale'}
+  - {series: 'openshift_etcd_journal_since_timestamp_seconds{job="etcd",node="master-2"}', values: '-6 289 587+295x2 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-0"}', values: '_x1 291+295x25 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-1"}', values: '_x1 289+295x25 stale'}
+  - {series: 'openshift_etcd_last_backup_timestamp_seconds{job="etcd",node="master-2"}', values: '-5+295x26 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-0"}', values: '_x1 0+0x25 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-1"}', values: '_x1 0+0x25 stale'}
+  - {series: 'openshift_etcd_last_trial_restore_timestamp_seconds{job="etcd",node="master-2"}', values: '0+0x26 stale'}
+  - {series: 'openshift_etcd_operator_action{action="Wait",job="metrics",reason="MembershipAsExpected"}', values: '1 stale _x1 1+0x10 stale 1+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-client",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-metric-client",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="served"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-0",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="served"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-1",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="served"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-peer-master-2",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="served"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-0",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="served"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-1",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="served"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-master-2",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="served"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-0",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="served"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-1",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="served"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_certificate_expiration_days{job="metrics",secret="etcd-serving-metrics-master-2",state="stored"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_desired_voters{job="metrics"}', values: '3 stale _x1 3+0x10 stale 3+0x11 stale'}
+  - {series: 'openshift_etcd_operator_heartbeat_interval_seconds{chosen="false",job="metrics"}', values: '0.1 stale _x1 0.1+0x10 stale 0.1+0x11 stale'}
+  - {series: 'openshift_etcd_operator_hold_in_force{job="metrics",node="master-0"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_hold_in_force{job="metrics",node="master-1"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_hold_in_force{job="metrics",node="master-2"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_hold_in_force{job="metrics"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_last_pass_timestamp_seconds{job="metrics"}', values: '-4 stale _x1 891+304x2 1798 2095 2390 2695 2990 3293+295x2 stale 4473+295x6 6598+295x4 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="4fe026207995a320",job="metrics",member="master-0",role="voter"}', values: '1 stale _x1 1+0x10 stale 1+0x11 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="b83f7752604dc923",job="metrics",member="master-2",role="leader"}', values: '1 stale _x1 1+0x10 stale 1+0x11 stale'}
+  - {series: 'openshift_etcd_operator_member{health="healthy",id="c35b71d297498dc2",job="metrics",member="master-1",role="voter"}', values: '1 stale _x1 1+0x10 stale 1+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="leader"}', values: '1 stale _x1 1+0x10 stale 1+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="learner"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="unstarted"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="healthy",job="metrics",role="voter"}', values: '2 stale _x1 2+0x10 stale 2+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="leader"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="learner"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="unstarted"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unhealthy",job="metrics",role="voter"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="leader"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="learner"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="unstarted"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_members{health="unknown",job="metrics",role="voter"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="current"}', values: '1 stale _x1 1+0x10 stale 1+0x11 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-0",state="target"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="current"}', values: '1 stale _x1 1+0x10 stale 1+0x11 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-1",state="target"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="current"}', values: '1 stale _x1 1+0x10 stale 1+0x11 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",node="master-2",state="target"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_node_revision{job="metrics",state="latest"}', values: '1 stale _x1 1+0x10 stale 1+0x11 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="defragmentation"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="maintenance"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="replacement"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_planned_work{job="metrics",kind="rollout"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_replacements_total{job="metrics"}', values: '0 stale _x1 0+0x10 stale 0+0x11 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="metrics-signer-ca"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_operator_signer_expiration_days{job="metrics",name="signer-ca"}', values: '1824.9990102 stale _x1 1824.9990102 1824.9984315+0x9 stale 1824.9984315+0x11 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="apiservices.apiregistration.k8s.io"}', values: '_x1 26396+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="clusterrolebindings"}', values: '_x1 38905+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="clusterroles"}', values: '_x1 67523+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="configmaps"}', values: '_x1 71906+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '_x1 315894+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="etcds.operator.openshift.io"}', values: '_x1 23350+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="events"}', values: '_x1 97052+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="nodes"}', values: '_x1 24184+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="pods"}', values: '_x1 227277+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-0",resource="secrets"}', values: '_x1 72247+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="apiservices.apiregistration.k8s.io"}', values: '_x1 26396+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterrolebindings"}', values: '_x1 38905+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="clusterroles"}', values: '_x1 67523+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="configmaps"}', values: '_x1 71906+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '_x1 315894+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="etcds.operator.openshift.io"}', values: '_x1 23350+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="events"}', values: '_x1 95634+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="nodes"}', values: '_x1 18138+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="pods"}', values: '_x1 197834+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-1",resource="secrets"}', values: '_x1 72247+0x25 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="apiservices.apiregistration.k8s.io"}', values: '26396+0x26 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="clusterrolebindings"}', values: '38905+0x26 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="clusterroles"}', values: '67523+0x26 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="configmaps"}', values: '71906+0x26 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="customresourcedefinitions.apiextensions.k8s.io"}', values: '315894+0x26 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="etcds.operator.openshift.io"}', values: '23350+0x26 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="events"}', values: '97052+0x26 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="nodes"}', values: '21161+0x26 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="pods"}', values: '221347+0x26 stale'}
+  - {series: 'openshift_etcd_stored_bytes{job="etcd",node="master-2",resource="secrets"}', values: '72247+0x26 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-0"}', values: '_x1 -6360+0x25 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-1"}', values: '_x1 -6300+0x25 stale'}
+  - {series: 'process_start_time_seconds{job="etcd",node="master-2"}', values: '-6420+0x26 stale'}
+  - {series: 'process_start_time_seconds{job="metrics"}', values: '-3300 stale _x1 -3300+0x10 stale -3300+0x11 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-0"}', values: '_x1 2200 2200 2201+0x2 2199+0x20 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-1"}', values: '_x1 2200 2201+0x3 2199+0x20 stale'}
+  - {series: 'scrape_samples_scraped{job="etcd",node="master-2"}', values: '2202 2202 2203+0x2 2201+0x21 stale'}
+  - {series: 'scrape_samples_scraped{job="metrics"}', values: '2180 0 0 2180+0x10 0 2180+0x11 stale'}
+  - {series: 'up{job="etcd",node="master-0"}', values: '_x1 1+0x25 stale'}
+  - {series: 'up{job="etcd",node="master-1"}', values: '_x1 1+0x25 stale'}
+  - {series: 'up{job="etcd",node="master-2"}', values: '1+0x26 stale'}
+  - {series: 'up{job="metrics"}', values: '1 0 0 1+0x10 0 1+0x11 stale'}
+  promql_expr_test:
+  - expr: group by (alertname, node) (last_over_time(ALERTS{alertstate="firing",alertname!="etcdMemberCommunicationSlow"}[1d]))
+    eval_time: 2h10m0s
+    exp_samples:
+    - {labels: '{alertname="etcdJournalFailing",node="master-0"}', value: 1}
+    - {labels: '{alertname="etcdJournalFailing",node="master-1"}', value: 1}
+    - {labels: '{alertname="etcdJournalFailing",node="master-2"}', value: 1}
+    - {labels: '{alertname="etcdJournalGap"}', value: 1}
