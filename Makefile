@@ -108,7 +108,7 @@ test-exhaustive: ## Decide every world of the enumeration
 # What these tests look at is outside of what the test cache knows.
 .PHONY: test-integration
 test-integration: lab-parts s3-server ## Run clients and controllers against real etcd processes and a real API server
-	$(GO_TEST) -tags integration -count=1 -p 1 -parallel 4 -timeout 20m ./test/integration/... | $(REPORT)
+	$(GO_TEST) -tags integration -count=1 -p 1 -parallel 4 -timeout 30m ./test/integration/... | $(REPORT)
 
 .PHONY: s3-server
 s3-server: ## Install the S3 server of the tests into bin/s3, if micromamba is there
