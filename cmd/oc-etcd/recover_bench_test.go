@@ -111,7 +111,10 @@ func ownKiB(pid string) (sum int) {
 	for _, list := range lists {
 		children, _ := os.ReadFile(list)
 		for _, child := range strings.Fields(string(children)) {
-			sum += ownKiB(child)
+			// Until it executes, a child shares the memory of its parent, and has its arguments.
+			if arguments, _ := os.ReadFile("/proc/" + child + "/cmdline"); strings.Count(string(arguments), "\x00") == 1 {
+				sum += ownKiB(child)
+			}
 		}
 	}
 	return sum

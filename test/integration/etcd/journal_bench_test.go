@@ -81,9 +81,9 @@ func BenchmarkRecording(b *testing.B) {
 			h := c.hosts[0]
 			h.process.Kill()
 			c.run(b, h, "--unsafe-no-fsync=false")
-			c.hourly(b, h)
 			client := c.client(b, h)
 			writeFor(b, client, rate, time.Second)
+			c.hourly(b, h)
 			took, cpu, memory, bytes := map[bool][]time.Duration{}, time.Duration(0), 0, int64(0)
 			for b.Loop() {
 				for i := range 2 * turns {
