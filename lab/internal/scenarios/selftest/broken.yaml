@@ -851,16 +851,13 @@
   rule: R16.8
   about: a restore to a second takes the end of the journal
   changes:
-  - function: internal/journal.tickAt
-    begin: at = s.To
+  - function: pkg/host/restore.Config.open
+    begin: c.At.Latest = true
   breaks: run bash second.sh judge
 - scenario: manual-journal
   rule: R16.8
-  about: the state before a deletion is that of its tombstone
+  about: no host records a journal
   changes:
-  - function: internal/objects.trace.deletions
-    begin: |
-      if n := len(t.versions[k]); n > 0 {
-        return []span{{start: t.versions[k][n-1]}}, true, false
-      }
-  breaks: oc etcd recover --namespace shop --before-deletion
+  - function: pkg/host/backup.KeepJournal
+    begin: return
+  breaks: oc etcd backups
