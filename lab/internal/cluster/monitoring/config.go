@@ -57,7 +57,9 @@ func (m *Manifests) Configure(write Write) error {
 		for _, e := range monitor.Spec.Endpoints {
 			var relabelings []fields
 			for _, r := range e.Relabelings {
-				relabelings = append(relabelings, fields{"source_labels": r.SourceLabels, "target_label": r.TargetLabel})
+				relabelings = append(relabelings, fields{
+					"source_labels": r.SourceLabels, "target_label": r.TargetLabel, "action": cmp.Or(r.Action, "replace"),
+				})
 			}
 			tls := e.TLSConfig
 			jobs = append(jobs, fields{

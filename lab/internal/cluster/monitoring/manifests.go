@@ -46,6 +46,7 @@ type endpoint struct {
 	Relabelings []struct {
 		SourceLabels []string
 		TargetLabel  string
+		Action       string
 	}
 }
 
