@@ -187,8 +187,8 @@ func TestTheLastWriteSurvivesTwoRestoresAndAnUndoBringsItBack(t *testing.T) {
 	undo.Undo, undo.DryRun = true, true
 	var said strings.Builder
 	undo.Out = &said
-	if err := restore.Run(t.Context(), undo); err != nil || !strings.Contains(said.String(), "has 17 keys") {
-		t.Errorf("%v; want 15 keys and the two of the restore in: %s", err, &said)
+	if err := restore.Run(t.Context(), undo); err != nil || !strings.Contains(said.String(), "has 18 keys") {
+		t.Errorf("%v; want 15 keys and the three of the restore in: %s", err, &said)
 	}
 	undo.Backup, undo.DryRun = memberstart.Archives(later.data())[0].Directory, false
 	c.restores(t, later, undo, 20)

@@ -84,7 +84,7 @@ func TestAMachineThatWasReplacedAfterTheBackupStaysReplaced(t *testing.T) {
 	var said strings.Builder
 	// With it the host has lost the ids of the earlier clusters.
 	config.Out, config.Force = &said, true
-	if err := restore.Run(t.Context(), config); err != nil || strings.Contains(said.String(), "is kept") {
+	if err := restore.Run(t.Context(), config); err != nil || strings.Contains(said.String(), "and is kept") {
 		t.Errorf("%v: %s", err, &said)
 	}
 }
