@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 	memberstart "github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
@@ -42,9 +43,20 @@ func TestTheRestoreOfOneMemberWithoutDataLeavesItToTheOperator(t *testing.T) {
 		if err := os.RemoveAll(h.data()); err != nil {
 			t.Fatal(err)
 		}
+		// The others have no quorum until they have elected a leader.
+		c.countAt(t, source)
+		c.countAt(t, other)
 	}
 	refuses(t, one, "ETCD_ETCDCTL_RESTORE")
 
+	c.eventually(t, h.name+" leads", func(*etcdclient.Client) error {
+		for _, leader := range c.hosts {
+			if _, err := c.client(t, leader).MoveLeader(t.Context(), uint64(c.idOf(h))); err == nil {
+				return nil
+			}
+		}
+		return errors.New("no member leads")
+	})
 	c.remove(t, h)
 	wipe()
 	says(one, "The operator re-adds this member")
@@ -55,7 +67,6 @@ func TestTheRestoreOfOneMemberWithoutDataLeavesItToTheOperator(t *testing.T) {
 
 	// The operator was faster than the deletion of the data.
 	wipe()
-	c.countAt(t, source)
 	says(one, "The operator re-adds this member")
 
 	other.process.Kill()
