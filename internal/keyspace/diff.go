@@ -87,7 +87,7 @@ func (d Difference) add(key string, then, now int64) {
 	effect := Reset
 	switch {
 	// The API server's compaction and the restore itself keep their records in these keys.
-	case then == now, key == "compact_rev_key", strings.HasPrefix(key, "etcd.openshift.io/"):
+	case then == now, key == CompactionKey, strings.HasPrefix(key, "etcd.openshift.io/"):
 		return
 	case then == 0:
 		effect = Vanish

@@ -9,6 +9,9 @@ import (
 // Other is the Type of a key that no API server wrote. Its Name is the whole key.
 const Other = "(other keys)"
 
+// CompactionKey is where API servers announce the revision that they compact etcd to.
+const CompactionKey = "compact_rev_key"
+
 // Key names an object. Type is a plural; that of a custom resource is followed by its group.
 type Key struct{ Type, Namespace, Name string }
 

@@ -1,6 +1,7 @@
 package etcdclient
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 )
@@ -82,10 +84,18 @@ func (f Follower) LeaseTTL(ctx context.Context, id int64) (int64, error) {
 	return max(answer.GrantedTTL, 0), nil
 }
 
-// Hash returns the hash of a revision. If that is older than the last compaction, etcd answers from memory or fails.
+// ErrNotCompacted means that etcd may have to read its database for a hash.
+var ErrNotCompacted = errors.New("no later revision has been compacted yet")
+
+// Hash returns the hash of an earlier compaction. It asks only once a later one has begun, since etcd then answers from
+// memory or fails. Before that it may read its whole database, and would apply no writes meanwhile.
 func (f Follower) Hash(ctx context.Context, revision int64) (Hash, error) {
 	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
 	defer cancel()
+	_, err := f.conn.client.Get(ctx, probeKey, clientv3.WithRev(revision), clientv3.WithSerializable())
+	if !errors.Is(err, rpctypes.ErrCompacted) {
+		return Hash{}, cmp.Or(err, ErrNotCompacted)
+	}
 	_, hash, err := f.conn.Hash(ctx, revision)
 	return hash, err
 }

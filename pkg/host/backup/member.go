@@ -16,6 +16,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -57,7 +58,7 @@ func (c Config) differs(ctx context.Context, client *etcdclient.Client, list etc
 	var revision int64
 	if size > maxHashed {
 		// API servers announce each compaction there. Without it, the current revision is compared.
-		text, _ := client.ReadKey(ctx, c.Endpoint, "compact_rev_key")
+		text, _ := client.ReadKey(ctx, c.Endpoint, keyspace.CompactionKey)
 		revision, _ = strconv.ParseInt(text, 10, 64)
 	}
 	return start.Config{DataDirectory: c.DataDirectory, Log: c.Log}.Differs(ctx, client, list, c.Endpoint, revision)

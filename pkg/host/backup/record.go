@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -17,6 +18,7 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
 	"github.com/openshift/cluster-etcd-operator/internal/journal"
+	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
@@ -32,8 +34,6 @@ const (
 	lookBack = 1000
 	// watchTimeout is how long a revision that the member has may take to arrive.
 	watchTimeout = 10 * time.Second
-	// compactionKey is where an API server announces a compaction, which has begun after compactionDelay.
-	compactionKey, compactionDelay = "compact_rev_key", 3 * time.Second
 )
 
 var errDiverged = errors.New("etcd has another history than the journal, under the same cluster ID")
@@ -48,9 +48,8 @@ type recorder struct {
 	last, added journal.Revision
 	// compacted is the earliest revision that etcd was found to have.
 	compacted int64
-	// announced is the last compaction that was seen. The hash of the one before, unmarked, is asked for after markAt.
+	// announced is the last compaction that was seen. unmarked is the one before, until its hash was asked for.
 	announced, unmarked int64
-	markAt              time.Time
 
 	writer *journal.Writer
 	// leases are those that the segment has, and manifests describes the static pods whose files it has.
@@ -71,7 +70,7 @@ func eventOf(events []*mvccpb.Event) event {
 		if e.Kv.Lease != 0 {
 			c.leases = append(c.leases, e.Kv.Lease)
 		}
-		if string(e.Kv.Key) == compactionKey {
+		if string(e.Kv.Key) == keyspace.CompactionKey {
 			c.announced, _ = strconv.ParseInt(string(e.Kv.Value), 10, 64)
 		}
 	}
@@ -175,7 +174,6 @@ func (r *recorder) add(ctx context.Context, member etcdclient.Follower, c event)
 	case r.writer != nil:
 		r.writer.Add(c.Revision)
 	case r.last.Number > 0 && (c.Number != r.last.Number || !bytes.Equal(c.Rows, r.last.Rows)):
-		// etcd 3.5 could compact away a deletion at the very revision of the compaction, but 3.6 does not.
 		return errDiverged
 	default:
 		if err := r.begin(c.Revision); err != nil {
@@ -194,7 +192,7 @@ func (r *recorder) add(ctx context.Context, member etcdclient.Follower, c event)
 		}
 	}
 	if c.announced > r.announced {
-		r.announced, r.unmarked, r.markAt = c.announced, r.announced, time.Now().Add(compactionDelay)
+		r.announced, r.unmarked = c.announced, r.announced
 	}
 	if r.writer.Pending() >= frameBytes {
 		return r.flush(time.Time{}, 0)
@@ -230,12 +228,14 @@ func (r *recorder) tick(ctx context.Context, member etcdclient.Follower, changes
 			return err
 		}
 	}
-	// Once a later compaction has begun, etcd answers from memory or fails, and never reads its database for this.
-	if r.unmarked > 0 && time.Now().After(r.markAt) {
-		if hash, err := member.Hash(ctx, r.unmarked); err == nil {
+	if r.unmarked > 0 {
+		hash, err := member.Hash(ctx, r.unmarked)
+		if err == nil {
 			r.writer.AddMark(journal.Mark{Revision: r.unmarked, Compacted: hash.Compacted, Hash: hash.Sum})
 		}
-		r.unmarked = 0
+		if !errors.Is(err, etcdclient.ErrNotCompacted) {
+			r.unmarked = 0
+		}
 	}
 	r.addFiles()
 	if err := r.flush(at, took); err != nil || at.Sub(r.writer.From) < segmentTime && r.writer.Bytes < segmentBytes {
@@ -256,10 +256,10 @@ func (r *recorder) addFiles() {
 	if manifests.String() == r.manifests {
 		return
 	}
-	// While a manifest is moved away, the archive would lack the keys that an earlier one has.
-	complete := strings.Count(manifests.String(), "\n") >= strings.Count(r.manifests, "\n")
+	// On an arbiter, or while the API server's manifest is moved away, the archive would lack the keys that an earlier one has.
 	var content bytes.Buffer
-	if _, err := archive(r.Kubernetes, &content, io.Discard); err == nil && complete && !r.writer.Arbiter {
+	folders, err := archive(r.Kubernetes, &content, io.Discard)
+	if err == nil && slices.ContainsFunc(folders, func(name string) bool { return strings.HasPrefix(name, "kube-apiserver-") }) {
 		r.writer.AddFiles(content.Bytes())
 	}
 	r.manifests = manifests.String()

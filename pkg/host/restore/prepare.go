@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/try"
@@ -23,8 +24,6 @@ const (
 	patience = 30 * time.Minute
 	// maxLearners is as in the pod. etcd refuses data that have more learners.
 	maxLearners = "8"
-	// compactionKey is where API servers take turns at compacting etcd.
-	compactionKey = "compact_rev_key"
 )
 
 // prepare restores the backup beside the data, and sees that etcd serves it.
@@ -103,10 +102,10 @@ func (r *restoring) try(ctx context.Context, work string) error {
 // ensureCompactionKey adds the key to data from before the cluster's first compaction. An API server that has seen it
 // panics if it is gone. The value is the one that API servers begin with.
 func (r *restoring) ensureCompactionKey(ctx context.Context, endpoint string) error {
-	if value, err := r.client.ReadKey(ctx, endpoint, compactionKey); err != nil || value != "" {
+	if value, err := r.client.ReadKey(ctx, endpoint, keyspace.CompactionKey); err != nil || value != "" {
 		return err
 	}
-	return r.client.WriteKey(ctx, endpoint, compactionKey, "0")
+	return r.client.WriteKey(ctx, endpoint, keyspace.CompactionKey, "0")
 }
 
 // serve lets etcd serve data on ports of its own, to nobody but this program.

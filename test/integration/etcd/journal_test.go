@@ -237,7 +237,7 @@ func TestTheJournalGivesEtcdsOwnStateAtRandomRevisions(t *testing.T) {
 			return err
 		})
 		last = now
-		c.recorded(t, c.hosts[0], now, time.Now().Add(4*time.Second))
+		c.recorded(t, c.hosts[0], now, time.Now().Add(time.Second))
 	}
 	proved := 0
 	for i, at := range slices.Sorted(maps.Keys(states)) {
@@ -455,4 +455,24 @@ func TestTheJournalGoesOffSiteWhileAnyHostIsThere(t *testing.T) {
 		}
 		stops[last.End().Node]()
 	}
+}
+
+// R16.8: a member that reads its database for a hash applies no writes meanwhile.
+func TestTheRecorderAsksForNoHashThatEtcdWouldCompute(t *testing.T) {
+	t.Parallel()
+	c := start(t, etcdclienttest.Options{Voters: 1})
+	h := c.hosts[0]
+	c.put(t, h, 0, 20)
+	client := etcdclient.New(etcdclient.Config{TLS: c.TLS()})
+	defer client.Close()
+	must(t, client.Follow(t.Context(), h.url(clientPort), func(ctx context.Context, member etcdclient.Follower) error {
+		for _, compacted := range []int64{5, 10, 15} {
+			_, err := c.client(t, h).Compact(ctx, compacted, clientv3.WithCompactPhysical())
+			must(t, err)
+			if hash, err := member.Hash(ctx, 10); compacted <= 10 && !errors.Is(err, etcdclient.ErrNotCompacted) || compacted > 10 && hash.Compacted != 5 {
+				t.Errorf("compacted to %d: %+v, %v", compacted, hash, err)
+			}
+		}
+		return nil
+	}))
 }
