@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -49,10 +50,11 @@ type keeper struct {
 	Config
 	folder string
 	began  time.Time
+	// inDoubt reports whether the member is down, cut off or corrupt.
+	inDoubt func(context.Context) bool
 	// newest is the last segment that was seen.
 	newest string
-	// room is what the journal may take, and shrinks says that the last check has found less.
-	room    int64
+	// shrinks: the last check has found less room than the journal takes.
 	shrinks bool
 	// tight is when room was last made by deleting changes that no backup has.
 	tight time.Time
@@ -64,7 +66,10 @@ type keeper struct {
 
 // KeepJournal records the member's changes beside the backups in a folder until ctx ends. Keep calls it.
 func KeepJournal(ctx context.Context, c Config, folder string) {
+	client := etcdclient.New(etcdclient.Config{TLS: c.TLS})
+	defer client.Close()
 	k := &keeper{Config: c, folder: folder, began: c.Now()}
+	k.inDoubt = func(ctx context.Context) bool { return decide.Doubt(c.ask(ctx, client).Member).Reason != "" }
 	r := &recorder{Config: c, directory: filepath.Join(folder, journal.Directory)}
 	var running sync.WaitGroup
 	defer running.Wait()
@@ -136,28 +141,31 @@ func (k *keeper) upkeep(ctx context.Context) (bool, error) {
 	if n := len(backups) - 1; n >= 0 {
 		s.Database, backedUp = backups[n].bytes(), backups[n].Manifest.Time
 	}
-	// A new backup takes room until an old one is pruned. A restore takes it only for a while, and may need any segment.
+	// A new backup takes room until an old one is pruned, and a restore only for a while. As with the backups, nothing is
+	// deleted for room while the member is in doubt: the journal may have the only copy of the last changes.
+	_, used := segmentFiles(k.folder)
 	room := decide.JournalRoom(s)
-	if k.shrinks = room < k.room && (!k.shrinks || k.isRestoring(k.folder) || files.Exists(filepath.Join(k.folder, trialFolder))); !k.shrinks {
-		k.room = room
+	keep := room
+	if room < used && (!k.shrinks || k.isRestoring(k.folder) || files.Exists(filepath.Join(k.folder, trialFolder)) || k.inDoubt(ctx)) {
+		keep = math.MaxInt64
 	}
-	room = k.room
-	deleted, err := k.prune(room, decide.JournalBegins(s), s.Now)
+	k.shrinks = room < used
+	deleted, err := k.prune(keep, decide.JournalBegins(s), s.Now)
 	if deleted.After(backedUp) {
 		k.tight = s.Now
 	}
 	finding := reason.Finding{Reason: reason.JournalCurrent}
-	if room == 0 || s.Now.Sub(k.tight).Abs() < 2*decide.Every {
+	if keep == 0 || s.Now.Sub(k.tight).Abs() < 2*decide.Every {
 		finding.Reason = reason.JournalWaitsForRoom
 	}
 	recorded, coverage, _ := coverageOf(k.folder, backups, s.Now)
 	outcome := say(finding, nil)
-	if room > 0 && s.Now.Sub(recorded) > decide.JournalLag && s.Now.Sub(k.began) > decide.JournalLag {
+	if keep > 0 && s.Now.Sub(recorded) > decide.JournalLag && s.Now.Sub(k.began) > decide.JournalLag {
 		k.mu.Lock()
 		outcome = say(reason.Finding{Reason: reason.JournalLate}, k.failure)
 		k.mu.Unlock()
 	}
-	return room > 0, errors.Join(err, k.updateStatus(ctx, k.folder, func(s *Status) {
+	return keep > 0, errors.Join(err, k.updateStatus(ctx, k.folder, func(s *Status) {
 		if s.Journal.Reason != outcome.Reason {
 			k.logger().Info(outcome.Message, "reason", outcome.Reason)
 		}

@@ -25,7 +25,7 @@ func newJournaled(t *testing.T) journaled {
 	h := newHost(t)
 	j := journaled{snapshottest.NewHost(t, h.folder, h.now), t, h, nil}
 	j.Cluster, h.Now = "c", func() time.Time { return j.Now }
-	j.keeper = &keeper{Config: h.Config, folder: h.folder, began: j.Now}
+	j.keeper = &keeper{Config: h.Config, folder: h.folder, began: j.Now, inDoubt: func(context.Context) bool { return false }}
 	j.Record()
 	j.BackUp()
 	j.Pass(3)
@@ -117,6 +117,15 @@ func TestTheJournalReachesBackADayAndGivesWayToBackups(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = os.Chtimes(filepath.Join(j.Directory, journal.Directory, all[2].Name()), all[2].ModTime(), all[2].ModTime())
+	// Nothing goes at the first check, as after a restart, nor while the member is down.
+	for _, down := range []bool{false, true, true} {
+		j.keeper.inDoubt = func(context.Context) bool { return down }
+		j.upkeep(reason.JournalCurrent)
+		if later, _ := segmentFiles(j.Directory); len(later) != len(all) {
+			t.Fatalf("down: %v; %d of %d are left", down, len(later), len(all))
+		}
+	}
+	j.keeper.inDoubt = func(context.Context) bool { return false }
 	j.upkeep(reason.JournalCurrent)
 	if later, _ := segmentFiles(j.Directory); len(later) != len(all)-3 {
 		t.Errorf("%d of %d are left within the share", len(later), len(all))
@@ -157,14 +166,35 @@ func TestTheJournalIsComparedWithTheNextBackup(t *testing.T) {
 		if err := j.host.try(t.Context(), j.host.from, j.Directory); err != nil || readStatus(j.Directory).Journal.Checked.Reason != want {
 			t.Errorf("want %s, got %+v, %v", want, readStatus(j.Directory), err)
 		}
+		// No journal leads to the next day's backup, so the last result stands.
+		other.Now, j.Now = other.Now.Add(25*time.Hour), j.Now.Add(25*time.Hour)
+		other.Put("a", "3")
+		tried := filepath.Base(filepath.Dir(other.BackUp()))
+		err := j.host.try(t.Context(), j.host.from, j.Directory)
+		if got := readStatus(j.Directory); err != nil || got.Trial.Tried != tried || got.Journal.Checked.Reason != want {
+			t.Errorf("a day later: want %s, got %+v, %v", want, got, err)
+		}
 	}
 }
 
 func TestABucketThatFallsBehindIsReported(t *testing.T) {
-	now := time.Now()
+	now := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 	for behind, want := range map[time.Duration]int{75 * time.Second: 0, 3 * time.Minute: 1} {
 		if got := (Journal{Recorded: now, Offsite: journal.Span{To: now.Add(-behind)}}).Failures(); len(got) != want {
 			t.Errorf("%s: %v", behind, got)
 		}
+	}
+}
+
+func TestAnArchiveWithoutTheAPIServersKeysIsNotRecorded(t *testing.T) {
+	j := newJournaled(t)
+	r := &recorder{Config: j.host.Config, writer: j.Writer}
+	if r.addFiles(); j.Writer.Pending() > 0 {
+		t.Error("it was recorded")
+	}
+	write(t, filepath.Join(r.Kubernetes, "manifests/kube-apiserver-pod.yaml"), "static-pod-resources/kube-apiserver-pod-2")
+	write(t, filepath.Join(r.Kubernetes, "static-pod-resources/kube-apiserver-pod-2/key"), "key")
+	if r.addFiles(); j.Writer.Pending() == 0 {
+		t.Error("the one with the keys was not recorded")
 	}
 }

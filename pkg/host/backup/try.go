@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -74,7 +75,8 @@ func (c Config) try(ctx context.Context, from source, folder string) error {
 		return c.updateStatus(ctx, folder, func(s *Status) { s.Trial.Outcome = say(reason.Finding{Reason: reason.TrialWaitsForMembers}, nil) })
 	}
 	return c.updateStatus(ctx, folder, func(s *Status) {
-		s.Trial.Tried, s.Journal.Checked = name, checked
+		// A check that had nothing to compare clears no difference.
+		s.Trial.Tried, s.Journal.Checked = name, cmp.Or(checked, s.Journal.Checked)
 		if err != nil {
 			s.Trial.Outcome = say(reason.Finding{Reason: reason.TrialFailed, Subject: name, Other: err.Error()}, nil)
 			return

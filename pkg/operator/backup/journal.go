@@ -1,7 +1,7 @@
 package backup
 
 import (
-	"slices"
+	"strings"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
 
@@ -19,10 +19,11 @@ const journalCurrent = "EtcdJournalCurrent"
 func (c *controller) journalCondition(nodes []facts.NodeName) operatorv1.OperatorCondition {
 	var failures []pass.Line
 	var hosts []decide.Coverage
+	var silent []string
 	for _, node := range nodes {
 		reported := c.reported[node].Journal
-		if reported.Reason == "" {
-			continue
+		if reported.Recorded.IsZero() {
+			silent = append(silent, string(node))
 		}
 		hosts = append(hosts, reported.Coverage)
 		// A host that no longer answers or reports.
@@ -42,12 +43,12 @@ func (c *controller) journalCondition(nodes []facts.NodeName) operatorv1.Operato
 	case len(failures) > 0:
 		condition.Status, condition.Reason = operatorv1.ConditionFalse, failures[0].Reason
 		condition.Message = pass.Condition(journalCurrent, failures).Message
-	case slices.ContainsFunc(hosts, func(h decide.Coverage) bool { return !h.Since.IsZero() }):
+	case len(silent) == 0 && len(nodes) > 0:
 		condition.Status, condition.Reason = operatorv1.ConditionTrue, "AsExpected"
 		condition.Message = "`oc etcd backups` lists the times that can be restored"
 	default:
 		condition.Status, condition.Reason = operatorv1.ConditionUnknown, "NoJournal"
-		condition.Message = "no node reports a journal: it is switched off, or has not begun yet"
+		condition.Message = "these nodes report no journal, because it is switched off or has not begun yet: " + strings.Join(silent, ", ")
 	}
 	return condition
 }

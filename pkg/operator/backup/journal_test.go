@@ -38,4 +38,8 @@ func TestALagOfOneJournalOrAGapInAllIsReported(t *testing.T) {
 	h.after(pace)
 	h.want(journalCurrent, operatorv1.ConditionFalse, reason.JournalNotOffsite, "node-b: the cause")
 	h.want(degraded, operatorv1.ConditionFalse, "")
+	report([2]time.Duration{50, 40}, [2]time.Duration{35, 25}, [2]time.Duration{20, 10})
+	h.reported[c.Address().String()].Journal = backup.Journal{}
+	h.after(pace)
+	h.want(journalCurrent, operatorv1.ConditionUnknown, "NoJournal", "node-c")
 }
