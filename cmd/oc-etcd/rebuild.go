@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
-	"github.com/openshift/cluster-etcd-operator/cmd/oc-etcd/rebuild"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/rebuild"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/oc-etcd/rebuild"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/rebuild"
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/objects"
 )

@@ -38,7 +38,7 @@ var (
 	// observers turn what is outside into facts and findings. deciders ask the cores: those that act on a decision, and those that
 	// put it into words. Those about backups, restores, full databases and versions are asked on hosts, where there is no Snapshot.
 	observers = []string{"pkg/observe", "pkg/diagnosis"}
-	deciders  = []string{"pkg/decide", "pkg/operator/pass", "pkg/operator", "pkg/explain", "pkg/host/backup", "pkg/host/restore", "pkg/host/space", "pkg/host/try", "cmd/oc-etcd/rebuild"}
+	deciders  = []string{"pkg/decide", "pkg/operator/pass", "pkg/operator", "pkg/explain", "pkg/host/backup", "pkg/host/restore", "pkg/host/space", "pkg/host/try", "cmd/cli/rebuild"}
 
 	// shared are the folders of pkg/operator that all controllers may use.
 	shared = []string{"health", "lease", "metrics", "pass"}

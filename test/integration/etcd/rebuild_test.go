@@ -17,7 +17,7 @@ import (
 
 	"k8s.io/utils/clock"
 
-	"github.com/openshift/cluster-etcd-operator/cmd/oc-etcd/rebuild"
+	"github.com/openshift/cluster-etcd-operator/cmd/cli/rebuild"
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
