@@ -52,9 +52,11 @@ func NewRevision(events []*mvccpb.Event) Revision {
 		if e.Type == mvccpb.DELETE {
 			field, kv = deleteField, &mvccpb.KeyValue{Key: kv.Key}
 		}
+		size := kv.Size()
+		r.Rows = protowire.AppendVarint(protowire.AppendTag(r.Rows, field, protowire.BytesType), uint64(size))
+		r.Rows = append(r.Rows, make([]byte, size)...)
 		// It has no field that can fail.
-		value, _ := kv.Marshal()
-		r.Rows = appendField(r.Rows, field, value)
+		_, _ = kv.MarshalToSizedBuffer(r.Rows)
 	}
 	return r
 }

@@ -88,6 +88,14 @@ func connect(ctx context.Context, address string) (net.Conn, error) {
 // here each call is one attempt. It would also wait for a member that cannot be reached until the deadline; here a
 // refused connection fails the call.
 func DialEtcd(clientURLs []string, load func() (*tls.Config, error)) (Conn, error) {
+	conn, err := dialEtcd(clientURLs, load)
+	if err != nil {
+		return nil, err
+	}
+	return conn, nil
+}
+
+func dialEtcd(clientURLs []string, load func() (*tls.Config, error), more ...grpc.DialOption) (*etcdConn, error) {
 	client, err := clientv3.New(clientv3.Config{
 		Endpoints:          clientURLs,
 		Logger:             zap.NewNop(),
@@ -96,14 +104,14 @@ func DialEtcd(clientURLs []string, load func() (*tls.Config, error)) (Conn, erro
 		// Pings without an open call are off, as etcd wants it.
 		DialKeepAliveTime:    PingEvery,
 		DialKeepAliveTimeout: PingTimeout,
-		DialOptions: []grpc.DialOption{
+		DialOptions: append([]grpc.DialOption{
 			grpc.WithContextDialer(connect),
 			grpc.WithTransportCredentials(perHandshake{credentials.NewTLS(nil), load}),
 			grpc.WithUnaryInterceptor(failFast),
 			// Members are neighbours; a proxy that the environment names is for the world outside.
 			grpc.WithNoProxy(),
 			grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: ProbeTimeout}),
-		},
+		}, more...),
 	})
 	if err != nil {
 		return nil, err

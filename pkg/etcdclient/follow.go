@@ -21,7 +21,7 @@ func (c Compacted) Error() string {
 	return fmt.Sprintf("etcd has compacted its history up to revision %d", int64(c))
 }
 
-// Follower reads one voter for its journal. All its calls use one connection. Only a real etcd can answer them.
+// Follower reads one voter for its journal. Only a real etcd can answer them.
 type Follower struct{ conn *etcdConn }
 
 // Follow calls use with a Follower, which is valid until that returns.
@@ -48,9 +48,16 @@ func (f Follower) Revision(ctx context.Context) (cluster uint64, revision int64,
 
 // Changes visits the events of each revision from one on, as long as the member serves that cluster. Its error is never nil.
 func (f Follower) Changes(ctx context.Context, cluster uint64, from int64, visit func([]*mvccpb.Event) error) error {
+	// The other calls must not wait for a pause. Fixed windows save the pings with which gRPC would measure the link.
+	conn, err := dialEtcd([]string{f.conn.url}, f.conn.credentials, grpc.WithContextDialer(connectPaced),
+		grpc.WithStaticStreamWindowSize(watchWindow), grpc.WithStaticConnWindowSize(watchWindow))
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
 	var events []*mvccpb.Event
 	request := &pb.WatchCreateRequest{Key: []byte{0}, RangeEnd: []byte{0}, StartRevision: from, Fragment: true}
-	return f.conn.watch(ctx, request, func(answer *pb.WatchResponse) error {
+	return conn.watch(ctx, request, func(answer *pb.WatchResponse) error {
 		if answer.Header.GetClusterId() != cluster {
 			return errors.New("the member now belongs to another cluster")
 		}
