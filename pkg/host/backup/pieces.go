@@ -99,12 +99,7 @@ func (u *journalUploader) upload(ctx context.Context, slot time.Time) (span jour
 	segments = u.last.Beyond(slices.DeleteFunc(segments, func(s journal.Segment) bool {
 		return s.Cluster != u.cluster || !s.To.IsZero() && s.To.Before(begins)
 	}))
-	if u.last.Slot.Equal(slot) || len(segments) == 0 {
-		return span, nil
-	}
-	// Before a host leaves a gap, the others get a slot to avoid it.
-	if segments = journal.Stretches(segments)[0].Segments; segments[0].First > u.last.End().Last && !u.yielded.Equal(u.last.Slot) {
-		u.yielded = u.last.Slot
+	if segments = u.next(segments, slot); len(segments) == 0 {
 		return span, nil
 	}
 	made, err := store.UploadPiece(ctx, slot, u.last, segments)
@@ -112,4 +107,17 @@ func (u *journalUploader) upload(ctx context.Context, slot time.Time) (span jour
 		u.last = made
 	}
 	return span, err
+}
+
+// next returns those of the segments beyond the last piece that go into a slot.
+func (u *journalUploader) next(segments []journal.Segment, slot time.Time) []journal.Segment {
+	if u.last.Slot.Equal(slot) || len(segments) == 0 {
+		return nil
+	}
+	// Before a host leaves a gap, the others get a slot to avoid it.
+	if segments = journal.Stretches(segments)[0].Segments; segments[0].First > u.last.End().Last && !u.yielded.Equal(u.last.Slot) {
+		u.yielded = u.last.Slot
+		return nil
+	}
+	return segments
 }
