@@ -109,6 +109,9 @@ func (p *Past) locate(ctx context.Context, l List, target journal.Target) (m mom
 		among := segments
 		if target.Latest {
 			last := journal.Latest(l.Segments, time.Now())
+			if other := journal.Rival(segments, last); other.Cluster != "" {
+				return m, journal.TwoClusters(last, other)
+			}
 			target.Time, among = last.To, []journal.Segment{last}
 		}
 		var in journal.Segment

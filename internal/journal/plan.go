@@ -96,6 +96,19 @@ func Latest(segments []Segment, now time.Time) (last Segment) {
 	return last
 }
 
+// Rival returns a segment of another cluster that served beside that of the latest one, until that one's last minute.
+// It is the zero Segment if there is none.
+func Rival(segments []Segment, latest Segment) Segment {
+	for _, s := range segments {
+		if s.Cluster != latest.Cluster && latest.To.Sub(s.To).Abs() < time.Minute && slices.ContainsFunc(segments, func(own Segment) bool {
+			return own.Cluster == latest.Cluster && !own.From.IsZero() && s.To.Sub(own.From) > Tolerance
+		}) {
+			return s
+		}
+	}
+	return Segment{}
+}
+
 // Anchor returns the time from which a stretch can be restored, and whether it has the revision of any backup.
 func (s Stretch) Anchor(bases []Base) (since time.Time, ok bool) {
 	for _, b := range bases {

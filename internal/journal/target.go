@@ -49,6 +49,12 @@ func (t *Target) AddFlags(flags *pflag.FlagSet) {
 		}))
 }
 
+// TwoClusters is the error for a time at which segments of two clusters were recorded.
+func TwoClusters(a, b Segment) error {
+	return fmt.Errorf("two clusters served at that time, %s on node %s and %s on node %s: name a backup of the one that you mean",
+		a.Cluster, a.Node, b.Cluster, b.Node)
+}
+
 // Choose returns the tick that stands for a time, and its segment. fetch makes the files of segments readable.
 func Choose(segments []Segment, at time.Time, fetch func([]Segment) ([]Segment, error)) (chosen Tick, in Segment, err error) {
 	near := slices.DeleteFunc(slices.Clone(segments), func(s Segment) bool { return s.From.After(at) || at.Sub(s.To) > Tolerance })
@@ -68,8 +74,7 @@ func Choose(segments []Segment, at time.Time, fetch func([]Segment) ([]Segment, 
 		switch {
 		case s.To.Before(at):
 		case s.Cluster != in.Cluster:
-			return Tick{}, Segment{}, fmt.Errorf("two clusters served at that time, %s on node %s and %s on node %s: name a backup of the one that you mean",
-				in.Cluster, in.Node, s.Cluster, s.Node)
+			return Tick{}, Segment{}, TwoClusters(in, s)
 		case s.Node == in.Node && ticks[i].Revision != chosen.Revision:
 			return Tick{}, Segment{}, fmt.Errorf("the clock of node %s was set back, and showed that time twice: use --revision %d or --revision %d",
 				s.Node, min(ticks[i].Revision, chosen.Revision), max(ticks[i].Revision, chosen.Revision))

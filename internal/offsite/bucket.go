@@ -25,6 +25,10 @@ type Journal struct {
 	options Options
 	// copies are sorted by time.
 	copies []Copy
+	// named: the copy to begin with was named, and with it the cluster.
+	named bool
+	// receipts are those that were read, by hour.
+	receipts map[time.Time][]receipt
 }
 
 // Base is a copy that the journal may continue.
@@ -44,8 +48,8 @@ func OpenJournal(ctx context.Context, location string, o Options) (*Journal, err
 	if err != nil {
 		return nil, err
 	}
-	j := &Journal{store: store, options: o, copies: []Copy{store.copyAt(store.directory, 0)}}
-	if j.copies[0].URL == "" {
+	j := &Journal{store: store, options: o, copies: []Copy{store.copyAt(store.directory, 0)}, receipts: map[time.Time][]receipt{}}
+	if j.named = j.copies[0].URL != ""; !j.named {
 		if j.copies, err = store.List(ctx, time.Now()); err == nil {
 			err = store.checkOneDirectory(j.copies)
 		}
@@ -64,8 +68,27 @@ func (j *Journal) Close() { j.store.Close() }
 // Newest returns the time of the newest copy.
 func (j *Journal) Newest() time.Time { return j.copies[len(j.copies)-1].Time }
 
-// Bases returns the copies from the last one before a time to another time. Those of release 7cec858d have no journal.
-func (j *Journal) Bases(ctx context.Context, from, to time.Time) (all []Base, err error) {
+// Bases returns the copies from the last one before a time to another time. It refuses if several clusters wrote to the
+// directory around those times, since the last copy may then be of either.
+func (j *Journal) Bases(ctx context.Context, from, to time.Time) ([]Base, error) {
+	var around []receipt
+	for _, c := range j.copies {
+		if !j.named && c.Time.After(from.Add(-recentHours*time.Hour)) && c.Time.Before(to.Add(recentHours*time.Hour)) {
+			b, err := j.base(ctx, c)
+			if err != nil {
+				return nil, err
+			}
+			around = append(around, receipt{Copy: b.Copy})
+		}
+	}
+	if err := checkOneCluster(around); err != nil {
+		return nil, fmt.Errorf("%w; name a copy of the one that you mean, from before that time", err)
+	}
+	return j.bases(ctx, from, to)
+}
+
+// bases leaves out copies without a receipt, and those of release 7cec858d, which have no journal.
+func (j *Journal) bases(ctx context.Context, from, to time.Time) (all []Base, err error) {
 	for _, c := range slices.Backward(j.copies) {
 		if c.Time.After(to) {
 			continue
@@ -77,8 +100,8 @@ func (j *Journal) Bases(ctx context.Context, from, to time.Time) (all []Base, er
 		if b.Revision > 0 {
 			all = append(all, b)
 		}
-		// A copy is dated before its snapshot. Another cluster may have written the hour's other copy.
-		if c.Time.Before(from.Add(-time.Minute)) {
+		// A copy is dated before its snapshot.
+		if b.Revision > 0 && c.Time.Before(from.Add(-time.Minute)) || c.Time.Before(from.Add(-recentHours*time.Hour)) {
 			break
 		}
 	}
@@ -87,11 +110,33 @@ func (j *Journal) Bases(ctx context.Context, from, to time.Time) (all []Base, er
 
 // base returns the zero Base if no receipt has the revision of a copy.
 func (j *Journal) base(ctx context.Context, c Copy) (Base, error) {
-	receipts, _, err := j.store.receipts(ctx, j.store.directory, c.Time)
+	hour := c.Time.Truncate(time.Hour)
+	receipts, known := j.receipts[hour]
+	if !known {
+		var err error
+		versions := j.versions(ctx, strings.TrimSuffix(receiptKey(j.store.directory, hour, 0), "json"))
+		if receipts, _, err = j.store.receiptsIn(ctx, j.store.directory, hour, versions); err != nil {
+			return Base{}, j.store.settings.redact(err)
+		}
+		j.receipts[hour] = receipts
+	}
 	if i := slices.IndexFunc(receipts, func(r receipt) bool { return r.URL == c.URL }); i >= 0 {
 		return Base{receipts[i].Copy, receipts[i].revision}, nil
 	}
-	return Base{}, j.store.settings.redact(err)
+	return Base{}, nil
+}
+
+// versions has the first version of each object with a prefix, or "" if that is the current one. It is empty if the
+// credentials cannot list versions.
+func (j *Journal) versions(ctx context.Context, prefix string) map[string]string {
+	listed, _ := j.store.originals(ctx, prefix, true)
+	versions := map[string]string{}
+	for _, object := range listed {
+		if versions[object.Key] = ""; !object.IsLatest {
+			versions[object.Key] = object.VersionID
+		}
+	}
+	return versions
 }
 
 // Around returns the times of the copies before and after a revision. Restores raise it, so it only grows.
@@ -130,20 +175,14 @@ func (j *Journal) Pieces(ctx context.Context, cluster string, from, to time.Time
 
 // hour returns the pieces of an hour from a time on. A listing saves requests, and finds receipts that were deleted.
 func (j *Journal) hour(ctx context.Context, cluster string, hour, from time.Time) ([]Piece, error) {
-	listed, _ := j.store.originals(ctx, strings.TrimSuffix(j.store.slotKey(cluster, hour), "0000.json"), true)
-	versions := map[string]string{}
-	for _, object := range listed {
-		if versions[object.Key] = ""; !object.IsLatest {
-			versions[object.Key] = object.VersionID
-		}
-	}
+	versions := j.versions(ctx, strings.TrimSuffix(j.store.slotKey(cluster, hour), "0000.json"))
 	found := make([]Piece, time.Hour/Slot)
 	reading, ctx := errgroup.WithContext(ctx)
 	reading.SetLimit(parallel)
 	for i := range found {
 		slot := hour.Add(time.Duration(i) * Slot)
 		version, exists := versions[j.store.slotKey(cluster, slot)]
-		if (exists || len(listed) == 0) && slot.After(from.Add(-Slot)) && slot.Before(time.Now().Add(time.Minute)) {
+		if (exists || len(versions) == 0) && slot.After(from.Add(-Slot)) && slot.Before(time.Now().Add(time.Minute)) {
 			reading.Go(func() (err error) {
 				found[i], err = j.store.piece(ctx, cluster, slot, version)
 				return err
@@ -156,7 +195,7 @@ func (j *Journal) hour(ctx context.Context, cluster string, hour, from time.Time
 
 // Span returns the latest times that the bucket can restore without a gap; none if the newest copy has no journal.
 func (j *Journal) Span(ctx context.Context) ([]journal.Span, error) {
-	bases, err := j.Bases(ctx, j.Newest().Add(time.Hour), j.Newest())
+	bases, err := j.bases(ctx, j.Newest().Add(time.Hour), j.Newest())
 	if err != nil || len(bases) == 0 {
 		return nil, err
 	}

@@ -33,8 +33,9 @@ type Piece struct {
 	Slot time.Time
 	// Segments are the files in the object. Their paths are its URL, followed by their names.
 	Segments []journal.Segment
-	// Since is the time from which the pieces up to this one have no gap.
-	Since time.Time
+	// Since is the time from which the pieces up to this one have no gap, and the same recipients.
+	Since      time.Time
+	recipients string
 }
 
 // End returns the last revision and time of a piece; zeros for the zero Piece.
@@ -73,7 +74,7 @@ func (s *Store) piece(ctx context.Context, cluster string, slot time.Time, versi
 	for i, segment := range said.Segments {
 		said.Segments[i].Path = s.url(path.Join(path.Dir(key), said.Object, segment.Path))
 	}
-	return Piece{slot, said.Segments, said.Since}, nil
+	return Piece{slot, said.Segments, said.Since, said.Recipients}, nil
 }
 
 // LastPiece returns the newest piece of the slots from one back to another; the zero Piece if they have none.
@@ -98,7 +99,7 @@ func (s *Store) UploadPiece(ctx context.Context, slot time.Time, before Piece, s
 	}
 	// Each attempt has a name of its own, as a copy has.
 	name := fmt.Sprintf("%s_%s", slot.UTC().Format(timeLayout), strings.ToLower(rand.Text()[:6]))
-	said := statement{Format: slotFormat, Object: name + suffix, Cluster: segments[0].Cluster, Since: before.Since}
+	said := statement{Format: slotFormat, Object: name + suffix, Cluster: segments[0].Cluster, Since: before.Since, Recipients: s.settings.recipientsHash()}
 	content, last := statement{Format: pieceFormat, Object: said.Object}, before.End().Last
 	for i, whole := range segments[:min(len(segments), maxSegments)] {
 		cut, from, release, err := journal.Cut(whole, before.End().Last)
@@ -110,7 +111,7 @@ func (s *Store) UploadPiece(ctx context.Context, slot time.Time, before Piece, s
 		if _, err := io.Copy(sum, io.NewSectionReader(from, 0, cut.Bytes)); err != nil {
 			return Piece{}, err
 		}
-		if cut.First > last {
+		if cut.First > last || i == 0 && said.Recipients != before.recipients {
 			said.Since = cmp.Or(cut.From, slot)
 		}
 		cut.Path, last = fmt.Sprintf("%s_%d%s", name, i, journal.Suffix), max(last, cut.Last)

@@ -47,12 +47,18 @@ func isMissing(err error) bool {
 
 // receipts returns the genuine receipts of an hour, and the first free number. A forged or replayed one only takes a number.
 func (s *Store) receipts(ctx context.Context, directory string, hour time.Time) (all []receipt, free int, err error) {
+	return s.receiptsIn(ctx, directory, hour, nil)
+}
+
+// receiptsIn reads certain versions of the receipts, by key.
+func (s *Store) receiptsIn(ctx context.Context, directory string, hour time.Time, versions map[string]string) (all []receipt, free int, err error) {
 	keys, err := s.signingKeys()
 	if err != nil {
 		return nil, 0, err
 	}
 	for ; free < maxReceipts; free++ {
-		object, err := s.download(ctx, receiptKey(directory, hour, free), "")
+		key := receiptKey(directory, hour, free)
+		object, err := s.download(ctx, key, versions[key])
 		if isMissing(err) {
 			break
 		}
@@ -88,7 +94,7 @@ func (s *Store) receiptsUntil(ctx context.Context, directory string, last time.T
 // substitute returns a copy that makes the upload of a backup unnecessary; the zero Copy if there is none.
 func (s *Store) substitute(ctx context.Context, b Backup, receipts []receipt) (own Copy, err error) {
 	for _, r := range receipts {
-		if !sameHour(r.Time, b.Time) || r.Cluster != b.Cluster || r.recipients != s.settings.recipientsHash() ||
+		if !sameHour(r.Time, b.Time) || !b.beginsJournal(r.Time) && b.beginsJournal(b.Time) || r.Cluster != b.Cluster || r.recipients != s.settings.recipientsHash() ||
 			r.LacksKeys && (!b.LacksKeys || r.Node != b.Node) {
 			continue
 		}

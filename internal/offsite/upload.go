@@ -21,6 +21,8 @@ import (
 	"filippo.io/age"
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/encrypt"
+
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 )
 
 const (
@@ -42,6 +44,13 @@ type Backup struct {
 	// LacksKeys means that it has objects whose encryption keys are not among its files.
 	LacksKeys bool
 	Files     []File
+	// JournalSince is the time from which the journal in the bucket has no gap; zero if it has none.
+	JournalSince time.Time
+}
+
+// beginsJournal reports whether a replay of the journal in the bucket can begin with a backup of some time.
+func (b Backup) beginsJournal(made time.Time) bool {
+	return made.Add(journal.Tolerance).After(b.JournalSince)
 }
 
 // Upload returns the copy of the backup's hour. Unless the bucket has one of this cluster for the current recipients, it

@@ -91,7 +91,7 @@ func (u *uploader) uploadIfDue(ctx context.Context) error {
 	case newest.Name == u.backup && maps.Equal(settings, u.settings) && u.Now().Before(u.retry):
 		return nil
 	}
-	made, err := u.upload(ctx, settings, status.Newest)
+	made, err := u.upload(ctx, settings, status.Newest, status.Journal.Offsite.From)
 	if ctx.Err() != nil {
 		return nil
 	}
@@ -106,7 +106,7 @@ func (c Config) isArbiter() bool {
 	return slices.Contains(cluster.Arbiters, c.Node)
 }
 
-func (u *uploader) upload(ctx context.Context, settings offsite.Settings, m *Manifest) (offsite.Copy, error) {
+func (u *uploader) upload(ctx context.Context, settings offsite.Settings, m *Manifest, journalSince time.Time) (offsite.Copy, error) {
 	if settings[offsite.RolledBack] != "" {
 		return offsite.Copy{}, offsite.ErrRolledBack
 	}
@@ -117,11 +117,15 @@ func (u *uploader) upload(ctx context.Context, settings offsite.Settings, m *Man
 	defer store.Close()
 	ctx, cancel := context.WithTimeout(ctx, uploadTimeout)
 	defer cancel()
-	return Backup{Folder: filepath.Join(u.folder, m.Name), Manifest: m}.Upload(ctx, store, u.Node)
+	return Backup{Folder: filepath.Join(u.folder, m.Name), Manifest: m}.upload(ctx, store, u.Node, journalSince)
 }
 
 // Upload copies an unencrypted backup with a manifest to a store, unless a copy of the same hour stands in for it.
 func (b Backup) Upload(ctx context.Context, store *offsite.Store, node string) (offsite.Copy, error) {
+	return b.upload(ctx, store, node, time.Time{})
+}
+
+func (b Backup) upload(ctx context.Context, store *offsite.Store, node string, journalSince time.Time) (offsite.Copy, error) {
 	name := backupfile.ManifestFile(b.Manifest.Name)
 	manifest, err := os.ReadFile(filepath.Join(b.Folder, name))
 	if err != nil {
@@ -132,6 +136,7 @@ func (b Backup) Upload(ctx context.Context, store *offsite.Store, node string) (
 	maps.Copy(all, b.Manifest.Files)
 	upload := offsite.Backup{
 		Time: b.Manifest.Time, Node: node, Cluster: b.Manifest.Cluster, Revision: b.Manifest.Revision, LacksKeys: b.Manifest.lacksKeys(),
+		JournalSince: journalSince,
 	}
 	// All files are opened first, so that the backup may be pruned meanwhile.
 	for _, name := range slices.Sorted(maps.Keys(all)) {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"filippo.io/age"
 	"github.com/minio/minio-go/v7"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
@@ -81,12 +82,10 @@ func TestAMomentIsRestoredFromPiecesOfTheJournal(t *testing.T) {
 	w.asAdministrator()
 	options.Settings = WriteSettings(t, t.TempDir(), w.settings)
 	for _, key := range w.keys() {
-		if strings.Contains(key, "/journal/") {
-			if content := w.get(w.root() + key); strings.HasSuffix(key, ".age") && !strings.HasPrefix(string(content), offsite.AgeHeader) {
-				t.Errorf("%s is not encrypted", key)
-			}
-			must(shared.Admin.RemoveObject(t.Context(), w.settings[offsite.Bucket], key, minio.RemoveObjectOptions{}))
+		if content := w.get(w.root() + key); strings.HasSuffix(key, ".age") && !strings.HasPrefix(string(content), offsite.AgeHeader) {
+			t.Errorf("%s is not encrypted", key)
 		}
+		must(shared.Admin.RemoveObject(t.Context(), w.settings[offsite.Bucket], key, minio.RemoveObjectOptions{}))
 	}
 	wants(journal.Target{Time: times[3]}, 6, "")
 
@@ -102,4 +101,70 @@ func TestAMomentIsRestoredFromPiecesOfTheJournal(t *testing.T) {
 	_, err = forger.UploadPiece(t.Context(), h.Now.Truncate(offsite.Slot), last, last.Beyond(segments))
 	must(err)
 	wants(journal.Target{Revision: 8}, 0, "does not have revision 8")
+}
+
+func TestAMomentBesideACloneNeedsANamedCopy(t *testing.T) {
+	w, start := newWorld(t), time.Now().Truncate(time.Hour).Add(-72*time.Hour)
+	var own offsite.Copy
+	for hour, cluster := range []string{"own", "clone", "own", "own", "own", "own", "own"} {
+		b := backupAt(start.Add(time.Duration(hour)*time.Hour), "a", 10)
+		b.Cluster, b.Revision = cluster, int64(hour+1)
+		// Hosts report the clone, and go on.
+		if made, _ := w.tryUpload(b); hour == 0 {
+			own = made
+		}
+	}
+	options := offsite.Options{Settings: WriteSettings(t, t.TempDir(), w.settings)}
+	for _, c := range []struct {
+		location string
+		hours    time.Duration
+		revision int64
+	}{{w.root(), 1, 0}, {own.URL, 1, 1}, {w.root(), 6, 7}} {
+		j, err := offsite.OpenJournal(t.Context(), c.location, options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		at := start.Add(c.hours*time.Hour + 30*time.Minute)
+		bases, err := j.Bases(t.Context(), at, at)
+		j.Close()
+		if refused := offsite.Cause(err) == offsite.DirectoryShared; refused != (c.revision == 0) || !refused && (len(bases) != 1 || bases[0].Revision != c.revision) {
+			t.Errorf("%+v: %+v, %v", c, bases, err)
+		}
+	}
+}
+
+func TestACopyFromBeforeAGapInTheJournalStandsInForNoLaterBackup(t *testing.T) {
+	w, hour := newWorld(t), time.Now().Truncate(time.Hour).Add(-time.Hour)
+	for _, c := range []struct{ made, since, want time.Duration }{{1, 0, 1}, {5, 0, 1}, {5, 10, 1}, {11, 10, 11}, {20, 10, 11}} {
+		b := backupAt(hour.Add(c.made*time.Minute), "a", 10)
+		if b.JournalSince = hour.Add(c.since * time.Minute); !w.upload(b).Time.Equal(hour.Add(c.want * time.Minute)) {
+			t.Errorf("another copy stands for the backup: %+v", c)
+		}
+	}
+}
+
+func TestTheJournalInTheBucketBeginsAnewForNewRecipients(t *testing.T) {
+	w := newWorld(t)
+	h := snapshottest.NewHost(t, t.TempDir(), time.Now().Add(-time.Hour))
+	var last offsite.Piece
+	for i, changes := range []bool{true, false, true, false} {
+		if changes {
+			identity, _ := age.GenerateX25519Identity()
+			w.settings[offsite.Recipients] = identity.Recipient().String()
+		}
+		h.Put("key", "value")
+		h.Pass(30)
+		h.Put("key", "value")
+		h.Pass(1)
+		segments, _ := journal.List(filepath.Join(h.Directory, journal.Directory))
+		store, err := offsite.Open(w.settings)
+		if err != nil {
+			t.Fatal(err)
+		}
+		made, err := store.UploadPiece(t.Context(), h.Now.Truncate(offsite.Slot), last, last.Beyond(segments))
+		if store.Close(); err != nil || made.Since.After(last.Since) != changes {
+			t.Errorf("piece %d is since %v, the one before since %v: %v", i, made.Since, last.Since, err)
+		}
+		last = made
+	}
 }
