@@ -14,6 +14,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/backupcmd"
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
@@ -29,10 +30,15 @@ const memoryTarget = 135 << 20
 // opener opens a backup with the flags of a command. The caller closes it.
 type opener func(location string) (*backupfile.Backup, error)
 
-// readingBackups completes a command that reads backups.
-func readingBackups(command *cobra.Command, run func(ctx context.Context, open opener, arguments []string) error) *cobra.Command {
+// readingBackups completes a command that reads backups. With moments, it gets --at and --revision.
+func readingBackups(command *cobra.Command, moments bool, run func(ctx context.Context, open opener, arguments []string) error) *cobra.Command {
 	command.Long += backupHelp
+	var at journal.Target
+	if moments {
+		at.AddFlags(command.Flags())
+	}
 	return readingJournal(command, nil, func(ctx context.Context, options backupfile.Options, arguments []string) error {
+		options.At = at
 		return run(ctx, func(location string) (*backupfile.Backup, error) { return open(ctx, location, options) }, arguments)
 	})
 }

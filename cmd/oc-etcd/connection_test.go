@@ -19,6 +19,7 @@ import (
 // clusterCommands are the commands that contact a cluster, with the arguments that they need.
 var clusterCommands = [][]string{
 	{"explain"}, {"explain", "--watch"}, {"preflight"}, {"replace", "a"}, {"backups"}, {"backup"}, {"hold", "--for", "1h"}, {"resume"},
+	{"recover", "-n", "a", "--before-deletion"}, {"history", "-n", "a", "cm/a"},
 }
 
 // runWithTwoClusters sets KUBECONFIG to a file with the contexts "current" and "other", whose server refuses everything.

@@ -18,7 +18,7 @@ from backup EARLIER. It compares keys and revisions, so both must be backups of 
 		Args: cobra.ExactArgs(2),
 	}
 	all := command.Flags().Bool("all", false, "name every object, including events and leases")
-	return readingBackups(command, func(ctx context.Context, open opener, arguments []string) error {
+	return readingBackups(command, false, func(ctx context.Context, open opener, arguments []string) error {
 		keys := keyspace.Pair{}
 		var contents [2]keyspace.Contents
 		for i, location := range arguments {

@@ -108,13 +108,18 @@ func TestANamespaceThatNoBackupHasComesBack(t *testing.T) {
 	s.Record()
 	s.prices("two")
 	s.Put("/kubernetes.io/configmaps/shop/early", "")
+	s.Put("/kubernetes.io/secrets/shop/token", strings.NewReplacer("prices", "token", "ConfigMap", "Secret").Replace(pricesOf("eA==")))
+	s.Put("/kubernetes.io/secrets/shop/token", "")
 	s.delete()
 	s.BackUp()
 	s.Pass(3)
-	s.wants("recover -n shop --before-deletion", 0, "kind: Namespace", "tea: two", "deletion of namespaces/shop began", "minute before.*configmaps/early", "!deletionTimestamp")
+	s.wants("recover -n shop --before-deletion", 0, "kind: Namespace", "tea: two", "deletion of namespaces/shop began", "minute before.*configmaps/early.*secrets/token", "!deletionTimestamp")
 	s.wants("recover -n shop --before-deletion cm/prices", 0, "tea: two", "deletion of namespaces/shop")
 	s.wants("recover -n shop --before-deletion cm/early", 0, "tea: x", "deletion of configmaps/early")
 	s.wants("recover -n shop --at "+first, 0, "tea: one", "acknowledged before 2026-03-01T12:00:03.899Z, and none that began after 2026-03-01T12:00:03.900Z")
+	if status, out, log := runAmong(t, nil, "verify", "--revision", "4", s.Directory); status != 0 || !strings.Contains(out, "keys at revision 4") {
+		t.Errorf("verify: status %d\n%s%s", status, out, log)
+	}
 	s.wants("recover -n shop --revision 4", 0, "tea: one")
 	s.wants("recover -n shop --at latest", 1, `namespace "shop"`)
 	s.wants("recover -n other --before-deletion", 1, `no deletion of namespace "other" began`)
@@ -199,6 +204,11 @@ func TestATimeThatWasTwiceIsRefused(t *testing.T) {
 	check(t, os.CopyFS(filepath.Join(clone.Directory, "original"), os.DirFS(original.Directory)))
 	clone.wants("recover -n shop --at "+at, 1, "two clusters served")
 	clone.wants("recover -n shop --at "+at+" --from "+base, 0, "tea: of-the-clone")
+	clone.Pass(12)
+	clone.wants("recover -n shop --at latest", 0, "tea: of-the-clone")
+	original.Pass(10)
+	check(t, os.CopyFS(filepath.Join(clone.Directory, "split"), os.DirFS(original.Directory)))
+	clone.wants("recover -n shop --at latest", 1, "two clusters served")
 }
 
 func TestAHashOfEtcdThatIsNotMetStopsAReplay(t *testing.T) {

@@ -36,8 +36,9 @@ func newRoot(binary string) *cobra.Command {
 		Long: `Diagnose and operate the etcd of an OpenShift cluster.
 
 These commands change the cluster: replace creates and deletes control-plane Machines, hold and resume set and remove
-an annotation, backup writes to a host's disk, and rebuild deletes the Nodes of lost hosts. The others only read: explain,
-preflight and backups from the cluster, diff and verify from a backup, and recover and history from either.`,
+an annotation, backup writes to a host's disk, and rebuild --finish lets a new host in and deletes the Nodes of lost
+ones. The others only read: explain, preflight and backups from the cluster, diff and verify from a backup, and
+recover and history from either.`,
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: name},
 	}
 	connection := new(command.Connection)

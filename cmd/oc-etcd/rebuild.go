@@ -26,7 +26,7 @@ func rebuildCommand(connection *command.Connection) *cobra.Command {
 
 With --address, it writes what the first new host needs into DIRECTORY, and says what to run there. With --finish, it
 deletes the Nodes of the lost hosts from the restored cluster, and lets the first host join. Both can be repeated.`,
-		Example: `  oc etcd rebuild --address 192.0.2.10 --identity key.txt --settings offsite s3://etcd-backups rebuild
+		Example: `  oc etcd rebuild --address 192.0.2.10 --at latest --identity key.txt --settings offsite s3://etcd-backups rebuild
   oc etcd rebuild --finish master-3 --kubeconfig rebuild/kubeconfig rebuild`,
 		Args: func(c *cobra.Command, arguments []string) error {
 			switch {
@@ -42,7 +42,7 @@ deletes the Nodes of the lost hosts from the restored cluster, and lets the firs
 	c.Flags().StringVar(&node, "finish", "", "name of the first new host, once rebuild.sh has run there")
 	c.MarkFlagsOneRequired("address", "finish")
 	c.MarkFlagsMutuallyExclusive("address", "finish")
-	return readingBackups(c, func(ctx context.Context, open opener, arguments []string) error {
+	return readingBackups(c, true, func(ctx context.Context, open opener, arguments []string) error {
 		if node != "" {
 			return finishRebuild(ctx, c, connection, node, arguments[0])
 		}
@@ -61,6 +61,7 @@ deletes the Nodes of the lost hosts from the restored cluster, and lets the firs
 		}
 		// A backup in a directory needs no settings.
 		parts.Offsite, _ = offsite.ReadSettings(c.Flag("settings").Value.String())
+		parts.Location = arguments[0]
 		lost, err := parts.Write(directory, addresses, time.Now())
 		if err != nil {
 			return err

@@ -20,10 +20,11 @@ func verifyCommand() *cobra.Command {
 		Short: "Check that a copy of a backup is complete and intact",
 		Long: `Check that a copy of a backup is complete and intact: its hashes, the structure of its database, and that it has
 the keys for its encrypted objects. The exit status is 1 if it is not. A restore chooses and checks a backup in the
-same way. It also says whether the backup is enough to restore a cluster on new hosts, and until when.`,
+same way. It also says whether the backup is enough to restore a cluster on new hosts, and until when.
+Only with --at or --revision does it read the journal: then it checks the backup of that moment.`,
 		Args: cobra.ExactArgs(1),
 	}
-	return readingBackups(command, func(ctx context.Context, open opener, arguments []string) error {
+	return readingBackups(command, true, func(ctx context.Context, open opener, arguments []string) error {
 		b, err := open(arguments[0])
 		if err != nil {
 			return err

@@ -1,6 +1,7 @@
 package objects
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -50,7 +51,7 @@ func follow(ctx context.Context, from Source, request Request) (*trace, error) {
 		}
 	}
 	return t, t.fill(ctx, from, func(k keyspace.Key, c database.Change) bool {
-		if c.Deleted && !c.Time.IsZero() && t.Namespace != "" && k.Namespace == t.Namespace && t.omitKey(k) == "" && k.Type != "pods" {
+		if c.Deleted && !c.Time.IsZero() && t.Namespace != "" && k.Namespace == t.Namespace && cmp.Or(t.omitKey(k), unasked) == unasked && k.Type != "pods" {
 			t.gone = append(t.gone, tombstone{k, version{revision: c.Revision, time: c.Time}})
 		}
 		return k.Type == crds || isWatched(k)

@@ -88,7 +88,7 @@ func (p *Parts) Write(directory string, addresses []net.IP, now time.Time) (lost
 	if len(p.Lacks) > 0 {
 		return nil, fmt.Errorf("%s cannot be restored on new hosts: it lacks %s; use another backup", p.backup.Name(), strings.Join(p.Lacks, ", "))
 	}
-	if isBelow(p.backup.Directory, directory) {
+	if isBelow(p.backup.Directory, directory) || p.Location != "" && isBelow(p.Location, directory) {
 		return nil, fmt.Errorf("the backup is in %s, whose files would be replaced: name another directory", directory)
 	}
 	// A host that was prepared earlier may have been restored, so it counts as an old one. A new directory has no record.

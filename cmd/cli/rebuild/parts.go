@@ -49,6 +49,8 @@ type Parts struct {
 	Expires string
 	// Offsite are the settings that the administrator has kept; nil if there are none.
 	Offsite offsite.Settings
+	// Location is what the backup was unpacked or replayed from.
+	Location string
 
 	backup   *backupfile.Backup
 	contents keyspace.Contents

@@ -234,6 +234,10 @@ func TestAnOldBackupIsReported(t *testing.T) {
 	if _, err := parts.Write(t.TempDir(), []net.IP{net.IPv6loopback}, now.AddDate(3, 0, 0)); err == nil || !strings.Contains(err.Error(), "expired") {
 		t.Errorf("with expired signers, Write returns %v", err)
 	}
+	parts.Location = t.TempDir()
+	if _, err := parts.Write(parts.Location, []net.IP{net.IPv6loopback}, now); err == nil {
+		t.Error("the journal that the backup was replayed from was replaced")
+	}
 }
 
 func TestTheBackupItselfIsNeverReplaced(t *testing.T) {

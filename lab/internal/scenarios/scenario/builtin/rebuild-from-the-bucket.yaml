@@ -80,6 +80,11 @@ steps:
       grep -q 'was not restored' log/drill.txt
       rm -r drill
     within: 1m
+# Only the journal has this Secret.
+- run: {command: [kubectl, create, secret, generic, late, --from-literal=state=after]}
+- run:
+    command: [oc-etcd, recover, --identity, laptop/key.txt, --settings, laptop/offsite, --from, "s3://etcd-backups", -n, default, --at, latest, secret/late]
+    within: 2m
 - destroy: {host: master-0}
 - destroy: {host: master-1}
 - destroy: {host: master-2}
@@ -98,7 +103,7 @@ steps:
       oc etcd backups --settings offsite s3://etcd-backups
       oc etcd verify --identity key.txt --settings offsite s3://etcd-backups
       for twice in 1 2; do
-        oc etcd rebuild --address $$IP --identity key.txt --settings offsite s3://etcd-backups rebuild >printed
+        oc etcd rebuild --address $$IP --at latest --identity key.txt --settings offsite s3://etcd-backups rebuild >printed
       done
       cat printed
       if grep 'an operator that notices' printed; then exit 1; fi
@@ -173,7 +178,7 @@ steps:
       kubectl get mhc master -n openshift-machine-api -o yaml | grep -q x-k8s.io/paused
     within: 2m
 - run:
-    command: [sh, -c, 'kubectl get secret kept -o jsonpath="{.data.state}" | base64 -d | grep -qx before']
+    command: [sh, -c, 'kubectl get secret kept -o jsonpath="{.data.state}" | base64 -d | grep -qx before && kubectl get secret late']
     within: 1m
 - delete: {machine: master-0}
 - delete: {machine: master-1}
