@@ -12,6 +12,7 @@ const (
 	// restoredHostAnswers: a voter of a replaced cluster that comes back reaches a host of a later cluster. If it reaches
 	// none, a silent host still holds it back for five minutes, provided that it was down for five and no old member serves.
 	// A host that has another CA and demands a client certificate counts as silent, but its wait does not expire.
+	// start-etcd-now.sh --lost gives up a restored cluster on purpose, so it is not run while none of its hosts is reached.
 	restoredHostAnswers
 	// listsAreCurrent: in a restore without quorum, the recovery host and the voters that could still form a quorum know
 	// of each other, and such a voter also has the later host that it reaches in cluster.json. A host that is not a
@@ -79,7 +80,7 @@ func (w *world) breaksRestoredHostAnswers(s *state, i int, t timing) bool {
 	if c == s.newest || !s.hosts[i].isMember(c) || !s.clusters[c].voters.has(i) {
 		return false
 	}
-	if s.hosts[i].abandoned || s.hosts[i].knows != 0 {
+	if s.hosts[i].abandoned || s.hosts[i].knows != 0 && t != givenUp {
 		// It was disabled, or has heard of the restore. No luck is needed.
 		return false
 	}

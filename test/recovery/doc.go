@@ -18,5 +18,6 @@
 //
 // Raft is taken to be correct: a cluster has one committed member list, and members that reach a quorum catch up at
 // once. Links fail in both directions. All API servers have the same keys, and only hosts without a member miss a new CA.
+// `oc etcd rebuild`, and --replace of restore-encryption-keys.sh, are no moves.
 // Revisions of the pod, guards and hooks are left to package model and to the lab.
 package recovery

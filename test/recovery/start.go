@@ -20,6 +20,8 @@ const (
 	restarted
 	waitExpired
 	startNow
+	// givenUp: each host that cannot be reached is named with --lost.
+	givenUp
 	timings
 )
 
@@ -29,6 +31,7 @@ var (
 		restarted:   define(move{text: "etcd starts on its data on %s, having been down for less than five minutes", spends: true}),
 		waitExpired: define(move{text: "etcd starts on its data on %s, after five minutes of waiting"}),
 		startNow:    define(move{text: "etcd starts on its data on %s, after start-etcd-now.sh", spends: true}),
+		givenUp:     define(move{text: "etcd starts on its data on %s, after start-etcd-now.sh --lost", spends: true}),
 	}
 	etcdReleased  = define(move{text: "etcd starts on its data on %s, after start-etcd-now.sh has ended a wait for a host with another CA"})
 	startNowArmed = define(move{text: "start-etcd-now.sh is run on %s, although a host has reported a restore", spends: true})
@@ -181,7 +184,7 @@ func (m *mover) fenceOf(i int, t timing) start.Fence {
 	h := &m.from.hosts[i]
 	f := start.Fence{
 		Cluster: uint64(h.data.cluster), Record: h.record.served(), Away: t != restarted,
-		Released: t == startNow || h.knows != 0, Now: factstest.Epoch,
+		Released: t >= startNow || h.knows != 0, Now: factstest.Epoch,
 	}
 	for j := range m.hosts {
 		if j == i || !h.asks().has(j) {
@@ -197,7 +200,7 @@ func (m *mover) fenceOf(i int, t timing) start.Fence {
 		case reached, h.knows.has(j):
 			o.Record = other.record.served()
 		}
-		if !o.Answers && t == waitExpired {
+		if o.Lost = t == givenUp && !m.from.reaches(i, j); !o.Answers && t == waitExpired {
 			o.Heard = f.Now.Add(-time.Hour)
 		}
 		f.Others = append(f.Others, o)
