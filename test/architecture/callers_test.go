@@ -28,11 +28,12 @@ func TestOnlyPermitsAndHostsStopAVoter(t *testing.T) {
 // Copies of the way from a gather to facts and a diagnosis come to differ, and then the commands contradict each other.
 func TestCommandsInspectAClusterInOneWay(t *testing.T) {
 	got := callersOf(t, func(function *ast.SelectorExpr, _ int) bool {
-		return slices.Contains([]string{"observe.Snapshot", "diagnosis.Diagnose"}, types.ExprString(function))
+		return slices.Contains([]string{"observe.Snapshot", "observe.Once", "diagnosis.Diagnose"}, types.ExprString(function))
 	})
 	// The operator makes a Snapshot in each pass.
 	got = slices.DeleteFunc(got, func(name string) bool { return under(name, "pkg/observe/live", "pkg/operator") })
-	if want := []string{"pkg/explain/diagnose.go"}; !slices.Equal(got, want) {
+	// hold only looks up a node's name, and asks no member.
+	if want := []string{"cmd/cli/holdcmd/target.go", "pkg/explain/diagnose.go", "pkg/explain/inspect.go"}; !slices.Equal(got, want) {
 		t.Errorf("a Snapshot or a diagnosis is made in %v, want %v; use explain.Inspect", got, want)
 	}
 }
