@@ -6,9 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log"
 	"path/filepath"
 	"slices"
 	"strconv"
+	"sync"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -17,8 +19,10 @@ import (
 )
 
 const (
-	// every is the time between two questions to the member on this host.
+	// every is the time between two records of the revision.
 	every = 10 * time.Second
+	// membersEvery is short, because a restore without quorum asks the hosts on record, and refuses if one is gone.
+	membersEvery = 2 * time.Second
 	// worthWriting is how many entries etcd's log has to grow by. A cluster at rest takes minutes for them.
 	worthWriting = 1000
 )
@@ -35,20 +39,25 @@ type Config struct {
 
 // Run records until ctx ends.
 func Run(ctx context.Context, client *etcdclient.Client, c Config) {
-	again := time.NewTicker(every)
-	defer again.Stop()
-	said := ""
-	for ctx.Err() == nil {
-		err := errors.Join(c.recordRevision(ctx, client), c.recordMembers(ctx, client))
-		if err != nil && err.Error() != said {
-			fmt.Fprintln(c.Log, err)
-			said = err.Error()
-		}
-		select {
-		case <-again.C:
-		case <-ctx.Done():
+	out := log.New(c.Log, "", 0)
+	repeat := func(interval time.Duration, record func(context.Context, *etcdclient.Client) error) {
+		again := time.NewTicker(interval)
+		defer again.Stop()
+		for said := ""; ctx.Err() == nil; {
+			if err := record(ctx, client); err != nil && err.Error() != said {
+				out.Println(err)
+				said = err.Error()
+			}
+			select {
+			case <-again.C:
+			case <-ctx.Done():
+			}
 		}
 	}
+	var members sync.WaitGroup
+	members.Go(func() { repeat(membersEvery, c.recordMembers) })
+	repeat(every, c.recordRevision)
+	members.Wait()
 }
 
 func (c Config) recordRevision(ctx context.Context, client *etcdclient.Client) error {

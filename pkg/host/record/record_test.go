@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -12,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"golang.org/x/sys/unix"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
@@ -98,6 +100,26 @@ func TestAHostKnowsThePresentMembers(t *testing.T) {
 		if lines := strings.Count(s.log.String(), "\n"); lines == 0 || lines > 5 {
 			s.Errorf("it said in an hour without quorum: %s", s.log.String())
 		}
+	})
+}
+
+// A restore without quorum would refuse because of the member that is gone.
+func TestAHostForgetsARemovedMemberWithinSeconds(t *testing.T) {
+	inScene(t, start.Cluster{}, func(s *scene) {
+		client := s.cluster.Client(s)
+		list, err := client.MemberList(s.Context(), s.cluster.Endpoints())
+		if err != nil {
+			s.Fatal(err)
+		}
+		s.pass(every)
+		change := etcdclient.Change{Endpoints: []string{s.host.Endpoint}, Judged: list.Judged(), Through: list.AnsweredBy}
+		gone := list.Members[slices.IndexFunc(list.Members, func(m etcdclient.Member) bool { return m.ID != list.AnsweredBy && m.ClientURLs[0] != s.host.Endpoint })]
+		want := slices.DeleteFunc(s.cluster.Endpoints(), func(url string) bool { return url == gone.ClientURLs[0] })
+		if err := client.Remove(s.Context(), change, gone.ID); err != nil {
+			s.Fatal(err)
+		}
+		s.pass(3 * time.Second)
+		s.wantMembers(start.Cluster{Endpoints: want})
 	})
 }
 
