@@ -147,13 +147,11 @@ func (p *Past) write(ctx context.Context, base *Backup, replay *journal.Replay, 
 			return err
 		}
 	}
-	if err := replay.Write(ctx, filepath.Join(f.Directory, f.Snapshot)); err != nil {
+	written, err := replay.Write(ctx, filepath.Join(f.Directory, f.Snapshot))
+	if err != nil {
 		return err
 	}
-	f.Manifest.Keys = replay.Keys
-	if f.Manifest.Files[f.Snapshot], err = DescribeFile(filepath.Join(f.Directory, f.Snapshot)); err != nil {
-		return err
-	}
+	f.Manifest.Keys, f.Manifest.Files[f.Snapshot] = replay.Keys, File(written)
 	if replay.Files != nil || base.Archive != "" {
 		f.Archive = ArchiveFile(f.name)
 		path, content := filepath.Join(f.Directory, f.Archive), replay.Files

@@ -6,6 +6,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -38,13 +39,19 @@ func AppendRevision(to []byte, revision, position int64, deleted bool) []byte {
 	return to
 }
 
+// Written describes a whole file.
+type Written struct {
+	Bytes  int64
+	SHA256 string
+}
+
 // Derive writes a snapshot that is like base, but has other rows in the bucket "key", and is compacted to a revision. rows
 // puts them in order. leases has the lifetimes of those that base may lack. It calls bbolt only on the new file.
 func Derive(ctx context.Context, base, path string, revision int64, leases map[int64]int64,
-	rows func(put func(key, value []byte) error) error) error {
+	rows func(put func(key, value []byte) error) error) (Written, error) {
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{NoFreelistSync: true, NoGrowSync: true})
 	if err != nil {
-		return err
+		return Written{}, err
 	}
 	w := &writer{db: db}
 	err = w.fill(ctx, base, revision, leases, rows)
@@ -52,17 +59,18 @@ func Derive(ctx context.Context, base, path string, revision int64, leases map[i
 		_ = w.tx.Rollback()
 	}
 	if err := cmp.Or(w.err, err, db.Close()); err != nil {
-		return err
+		return Written{}, err
 	}
 	file, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
-		return err
+		return Written{}, err
 	}
 	sum := sha256.New()
-	if _, err = io.Copy(sum, file); err == nil {
-		_, err = file.Write(sum.Sum(nil))
+	size, err := io.Copy(sum, file)
+	if err == nil {
+		_, err = io.MultiWriter(file, sum).Write(sum.Sum(nil))
 	}
-	return errors.Join(err, file.Close())
+	return Written{size + sha256.Size, hex.EncodeToString(sum.Sum(nil))}, errors.Join(err, file.Close())
 }
 
 // writer keeps its first error, which walk would report as damage.

@@ -163,7 +163,7 @@ func (r *Replay) rows(ctx context.Context, visit func(Row) error) error {
 }
 
 // Write writes an ordinary snapshot of the state.
-func (r *Replay) Write(ctx context.Context, path string) error {
+func (r *Replay) Write(ctx context.Context, path string) (database.Written, error) {
 	return database.Derive(ctx, r.snapshot, path, r.target, r.leases, func(put func(key, value []byte) error) error {
 		return r.rows(ctx, func(row Row) error { return put(row.Key, row.Value) })
 	})

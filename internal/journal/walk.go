@@ -9,6 +9,7 @@ import (
 	"hash/crc32"
 	"path/filepath"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/klauspost/compress/zstd"
@@ -142,6 +143,27 @@ func LastRevision(ctx context.Context, s Segment) (last Revision, err error) {
 	return last, err
 }
 
+// ahead is how many frames are decompressed beside the one that is visited. That is most of a replay's time.
+const ahead = 2
+
+// unpacking is a frame on its way. Its fields are valid after Wait.
+type unpacking struct {
+	sync.WaitGroup
+	packed, content []byte
+	err             error
+}
+
+func (u *unpacking) start(f file, next frame, decoder *zstd.Decoder) {
+	u.Go(func() {
+		if u.packed, u.err = f.content(next, u.packed); u.err != nil {
+			return
+		}
+		if u.content, u.err = decoder.DecodeAll(u.packed, u.content[:0]); u.err != nil {
+			u.err = fmt.Errorf("%w: %w", ErrDamaged, u.err)
+		}
+	})
+}
+
 // read visits all revisions of a segment, from First to Last, and gives v what else is in it.
 func read(ctx context.Context, s Segment, visit func(Revision, time.Time, Tick) error, v Visitor) error {
 	f, err := open(s.Path)
@@ -149,14 +171,25 @@ func read(ctx context.Context, s Segment, visit func(Revision, time.Time, Tick) 
 		return err
 	}
 	defer f.Close()
-	decoder, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(maxFrame))
+	decoder, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(ahead), zstd.WithDecoderMaxMemory(maxFrame))
 	if err != nil {
 		return err
 	}
 	defer decoder.Close()
 	// The file may have grown since it was described.
 	frames := slices.DeleteFunc(slices.Collect(f.frames), func(next frame) bool { return next.end() > s.Bytes })
-	var packed, content []byte
+	var ring [ahead + 1]unpacking
+	unpack := func(i int) {
+		if i < len(frames) {
+			ring[i%len(ring)].start(f, frames[i], decoder)
+		}
+	}
+	for i := range ring {
+		defer ring[i].Wait()
+	}
+	for i := range ahead {
+		unpack(i)
+	}
 	var since time.Time
 	last := s.First - 1
 	for i, next := range frames {
@@ -164,13 +197,12 @@ func read(ctx context.Context, s Segment, visit func(Revision, time.Time, Tick) 
 		if later := slices.IndexFunc(frames[i:], func(f frame) bool { return !f.Time.IsZero() }); later >= 0 {
 			tick = frames[i+later].Tick
 		}
-		if packed, err = f.content(next, packed); cmp.Or(ctx.Err(), err) != nil {
-			return cmp.Or(ctx.Err(), err)
+		unpack(i + ahead)
+		u := &ring[i%len(ring)]
+		if u.Wait(); cmp.Or(ctx.Err(), u.err) != nil {
+			return cmp.Or(ctx.Err(), u.err)
 		}
-		if content, err = decoder.DecodeAll(packed, content[:0]); err != nil {
-			return fmt.Errorf("%w: %w", ErrDamaged, err)
-		}
-		err = parse(content, func(r Revision) error {
+		err = parse(u.content, func(r Revision) error {
 			if last++; r.Number != last || len(r.Rows) == 0 {
 				return fmt.Errorf("%w: it lacks revision %d", ErrDamaged, last)
 			}

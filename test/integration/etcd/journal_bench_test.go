@@ -17,6 +17,7 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/database"
@@ -115,23 +116,33 @@ func BenchmarkRecording(b *testing.B) {
 	}
 }
 
-// BenchmarkReplay compares all that --at does with writing the same revisions to an etcd that does not sync.
+// BenchmarkReplay compares all that --at does with writing the same revisions to an etcd that does not sync. The
+// smaller size is about an hour of a small cluster, which is the time between two backups.
 func BenchmarkReplay(b *testing.B) {
-	for _, revisions := range []int{5_000, 50_000} {
+	const quota, writers = "--quota-backend-bytes=8000000000", 4
+	for _, revisions := range []int{25_000, 250_000} {
 		b.Run(strconv.Itoa(revisions), func(b *testing.B) {
 			c := start(b, etcdclienttest.Options{Voters: 1})
 			h := c.hosts[0]
+			h.process.Kill()
+			c.run(b, h, quota)
 			client := c.client(b, h)
 			writeFor(b, client, 240, time.Second)
 			stop := c.record(b, h)
 			c.hourly(b, h)
-			var last int64
+			var writing errgroup.Group
+			writing.SetLimit(writers)
 			for range revisions {
-				key, value := likeAnObject()
-				answer, err := client.Put(b.Context(), key, value)
-				must(b, err)
-				last = answer.Header.Revision
+				writing.Go(func() error {
+					key, value := likeAnObject()
+					_, err := client.Put(b.Context(), key, value)
+					return err
+				})
 			}
+			must(b, writing.Wait())
+			answer, err := client.Get(b.Context(), "any")
+			must(b, err)
+			last := answer.Header.Revision
 			c.recorded(b, h, last, time.Time{})
 			stop()
 			base, err := filepath.Glob(filepath.Join(h.backups(), "*", "snapshot_*"))
@@ -146,7 +157,11 @@ func BenchmarkReplay(b *testing.B) {
 				made.Close()
 
 				alone := c.restoreAlone(b, base[0])
+				alone.hosts[0].process.Kill()
+				alone.run(b, alone.hosts[0], quota)
 				to, stretch := alone.client(b, alone.hosts...), journal.Stretches(h.segments())[0]
+				_, err = to.Get(b.Context(), "any")
+				must(b, err)
 				began = time.Now()
 				must(b, journal.Walk(b.Context(), base[0], stretch.Chain(last-int64(revisions), last, time.Now()), journal.Visitor{Row: func(row journal.Row) error {
 					change, err := database.ParseChange(row.Key, row.Value)
