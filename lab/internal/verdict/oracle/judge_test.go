@@ -694,6 +694,21 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 	}
 }
 
+// One that was last seen running may have ended after its promotion.
+func TestALearnerThatWasSeenToEndIsNoRestartedVoter(t *testing.T) {
+	for ended, want := range map[bool]Result{true: Holds, false: Broken} {
+		w := play(stages())
+		w.rollOut("mb", "mb")
+		w.change(13*second, 14*second, func(f *facts.Facts) {
+			f.Members[1].Voter, f.Members[1].Learner = false, true
+			f.Processes = slices.DeleteFunc(slices.Clone(f.Processes), func(p facts.Process) bool { return ended && p.Member == "mb" })
+		})
+		if got := Judge(w.Recording).Claim("no voter is restarted but by the scenario"); got.Result != want {
+			t.Errorf("seen to end: %v: %+v", ended, got)
+		}
+	}
+}
+
 // timeInEvidence finds the times in an evidence.
 var timeInEvidence = regexp.MustCompile(`\b(?:at|from|of|and) (-?\d+\.\d+) s\b`)
 

@@ -39,6 +39,10 @@ func (j *judge) findRestarts() (restarts []restart, processes int) {
 		for _, m := range f.Members {
 			now, before := f.Process(m.Name), running[m.Name]
 			if now.PID == 0 {
+				// It has ended without a vote, even if its successor is promoted before the next sample.
+				if m.Learner {
+					delete(running, m.Name)
+				}
 				continue
 			}
 			seen[now], running[m.Name] = true, now
