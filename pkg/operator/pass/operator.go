@@ -33,6 +33,8 @@ type Operator struct {
 	Source Source
 	// Client is that of the etcd resource, which has the conditions and says whether the operator is managed.
 	Client v1helpers.OperatorClient
+	// Turns are for controllers that write its status themselves.
+	Turns *Turns
 	// Etcd gives linearizable member lists: *etcdclient.Client.
 	Etcd interface {
 		MemberList(ctx context.Context, endpoints []string) (etcdclient.MemberList, error)

@@ -3,6 +3,7 @@ package pass
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -28,6 +29,8 @@ const (
 // most once a pass (rule R9.2). It removes no condition.
 type Status struct {
 	v1helpers.OperatorClient
+	// Turns can be replaced before Run, by those that other writers use.
+	Turns  *Turns
 	source Source
 	patch  func(context.Context, []byte) error
 	wake   chan struct{}
@@ -39,7 +42,7 @@ type Status struct {
 // NewStatus returns a Status that Run starts. patch sends a JSON merge patch to the status of the etcd resource.
 func NewStatus(client v1helpers.OperatorClient, source Source, patch func(context.Context, []byte) error) *Status {
 	return &Status{
-		OperatorClient: client, source: source, patch: patch,
+		OperatorClient: client, Turns: &Turns{Source: source}, source: source, patch: patch,
 		wake: make(chan struct{}, 1), pending: map[string]operatorv1.OperatorCondition{},
 	}
 }
@@ -62,8 +65,8 @@ func (s *Status) notify() { signal(s.wake) }
 // Run writes conditions until ctx ends.
 func (s *Status) Run(ctx context.Context) {
 	s.source.Subscribe(s.notify)
-	var writtenIn uint64
 	var writtenAt time.Time
+	delay := gather
 	for {
 		select {
 		case <-ctx.Done():
@@ -73,26 +76,30 @@ func (s *Status) Run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(gather):
+		case <-time.After(delay):
+			delay = gather
 		}
 		s.mu.Lock()
 		conditions := maps.Clone(s.pending)
 		s.mu.Unlock()
-		switch p := s.source.Latest(); {
-		case len(conditions) == 0 || p == nil:
+		switch {
+		case len(conditions) == 0 || s.source.Latest() == nil:
 		case time.Since(writtenAt) < messageInterval && s.keepStatuses(conditions):
 			s.notify()
-		case p.Number == writtenIn:
-			s.source.AskForPass()
 		default:
 			wrote, err := s.write(ctx, conditions)
+			if _, noTurn := errors.AsType[Outdated](err); noTurn {
+				// It is the first in the next pass, or a writer that fails in every pass could keep its own failure from being shown.
+				delay = 0
+				continue
+			}
 			if err != nil {
 				klog.FromContext(ctx).Error(err, "conditions were not written")
 				s.notify()
 				continue
 			}
 			if wrote {
-				writtenIn, writtenAt = p.Number, time.Now()
+				writtenAt = time.Now()
 			}
 			s.mu.Lock()
 			maps.DeleteFunc(s.pending, func(name string, c operatorv1.OperatorCondition) bool { return conditions[name] == c })
@@ -119,6 +126,9 @@ func (s *Status) write(ctx context.Context, conditions map[string]operatorv1.Ope
 	}
 	if !IsManaged(spec) || Shows(status, slices.Collect(maps.Values(conditions))) {
 		return false, nil
+	}
+	if ctx, err = s.Turns.Take(ctx); err != nil {
+		return false, err
 	}
 	all := slices.Clone(status.Conditions)
 	for _, name := range slices.Sorted(maps.Keys(conditions)) {

@@ -70,6 +70,11 @@ func TestConditionsAreWrittenTogetherAndOnceAPass(t *testing.T) {
 		}
 		failures <- errors.New("conflict")
 		source.Publish(pass.Pass{})
+		if after(time.Millisecond); len(failures) > 0 {
+			t.Error("after it has missed a turn, it lets others take the next one")
+		}
+		want("a failure")
+		source.Publish(pass.Pass{})
 		want("the next pass, after a failure", "1 Foreign C")
 		source.Publish(pass.Pass{})
 		report(status, "Foreign")
