@@ -120,7 +120,7 @@ func TestTheClusterOperatorFollowsAStatusSoonerThanAMessage(t *testing.T) {
 	runs, versions, client := 0, status.NewVersionGetter(), showing()
 	inner := factory.New().ResyncEvery(time.Hour).
 		WithSync(func(context.Context, factory.SyncContext) error { runs++; return nil }).ToController("inner", cc.EventRecorder)
-	controller := paced(inner, cc, func() string { return gist(client, versions) })
+	controller := paced(inner, cc, func() string { return gist(client, versions) }, nil)
 	syncing := factory.NewSyncContext("test", cc.EventRecorder)
 	defer syncing.Queue().ShutDown()
 	for i, step := range []struct {

@@ -108,6 +108,9 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	if err != nil {
 		return err
 	}
+	turns := new(pass.Turns)
+	// It waits before the fence checks the lease.
+	cc.KubeConfig.Wrap(turns.Transport)
 	c, err := newClients(cc)
 	if err != nil {
 		return err
@@ -126,6 +129,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 
 	p := newParts(ctx, cc, c, etcd, settings, record, hedging)
 	shared, loop := p.shared, p.loop
+	turns.Source, shared.Turns, p.conditions.Turns = loop, turns, turns
 	openShift := informersOf(c, "cluster")
 	versions := status.NewVersionGetter()
 	versions.SetVersion("raw-internal", settings.OperatorVersion)
@@ -272,17 +276,19 @@ func operandControllers(ctx context.Context, shared *pass.Operator, c clients, e
 		LatestHasPod: func(p *pass.Pass) bool { return targetconfig.InLatestRevision(p, shared.Cached, settings.EtcdImage) },
 	}
 	cached := operand.InformersFor(operandNamespace).Core().V1()
+	installs := installer.Config{
+		Client: c.etcd, Pods: c.kube.CoreV1(), OperatorImage: settings.OperatorImage,
+		ConfigMaps: cached.ConfigMaps().Lister(), Secrets: cached.Secrets().Lister(), AllPods: cached.Pods().Lister(),
+		Synced: func() bool {
+			return cached.ConfigMaps().Informer().HasSynced() && cached.Secrets().Informer().HasSynced() && cached.Pods().Informer().HasSynced()
+		},
+	}
 	controllers := revisions.New(pods)
 	for _, controller := range []pass.Controller{
 		targetconfig.New(shared, c.kube.CoreV1(), settings.EtcdImage, etcd),
-		revisions.NewRevision(shared, pods),
-		installer.New(shared, installer.Config{
-			Client: c.etcd, Pods: c.kube.CoreV1(), OperatorImage: settings.OperatorImage,
-			ConfigMaps: cached.ConfigMaps().Lister(), Secrets: cached.Secrets().Lister(), AllPods: cached.Pods().Lister(),
-			Synced: func() bool {
-				return cached.ConfigMaps().Informer().HasSynced() && cached.Secrets().Informer().HasSynced() && cached.Pods().Informer().HasSynced()
-			},
-		}),
+		installer.New(shared, installs),
+		revisions.WithVersion(revisions.NewRevision(shared, pods), pods, settings.OperatorVersion, settings.OperandVersion,
+			func(p *pass.Pass) []string { return installer.LackBuild(shared, installs, p) }),
 		backup.NewRequests(shared, backup.RequestConfig{
 			EtcdBackups: c.operator.OperatorV1alpha1().EtcdBackups(), Pods: c.kube.CoreV1(), OperatorImage: settings.OperatorImage,
 			AllPods: cached.Pods().Lister(), Synced: cached.Pods().Informer().HasSynced,
@@ -336,7 +342,7 @@ func clusterOperatorStatus(ctx context.Context, cc *controllercmd.ControllerCont
 	).WithDegradedInertia(inertia)
 	controller.WithRelatedObjectsFunc(func() (bool, []configv1.ObjectReference) { return relatedMachines(source.Latest()) })
 	result := paced(controller, cc, func() string { return gist(withoutRoutineWork{c.etcd}, versions) },
-		c.etcd.Informer(), clusterOperators.Informer())
+		versions.VersionChangedChannel(), c.etcd.Informer(), clusterOperators.Informer())
 	informers.Start(ctx.Done())
 	return result
 }
@@ -349,12 +355,23 @@ const (
 	messagePace = 30 * time.Second
 )
 
-// paced runs a controller when one of the informers wakes it, but at most once in statusPace, and once in messagePace while
-// gist returns the same.
-func paced(inner factory.Controller, cc *controllercmd.ControllerContext, gist func() string, watched ...factory.Informer) factory.Controller {
+// paced runs a controller when wake or one of the informers wakes it, but at most once in statusPace, and once in
+// messagePace while gist returns the same.
+func paced(inner factory.Controller, cc *controllercmd.ControllerContext, gist func() string, wake <-chan struct{},
+	watched ...factory.Informer) factory.Controller {
 	var last time.Time
 	var shown string
-	return factory.New().WithInformers(watched...).ResyncEvery(time.Minute).WithSync(func(ctx context.Context, s factory.SyncContext) error {
+	listen := func(ctx context.Context, s factory.SyncContext) error {
+		for {
+			select {
+			case <-ctx.Done():
+				return nil
+			case <-wake:
+				s.Queue().Add(factory.DefaultQueueKey)
+			}
+		}
+	}
+	return factory.New().WithInformers(watched...).WithPostStartHooks(listen).ResyncEvery(time.Minute).WithSync(func(ctx context.Context, s factory.SyncContext) error {
 		now, present, pace := cc.Clock.Now(), gist(), statusPace
 		if present == shown {
 			pace = messagePace

@@ -32,17 +32,16 @@ const (
 // bringBinary brings this operator's build of etcd-member to the first host that lacks it and may take it (rule R13.11). No
 // other host is touched until that one has it, so a build that fails its smoke test goes no further.
 func (c *controller) bringBinary(ctx context.Context, p *pass.Pass, r *pass.Result) {
-	pods, _ := c.AllPods.Pods(namespace).List(labels.Everything()) // Listing a cache cannot fail.
-	pods = slices.DeleteFunc(pods, func(pod *corev1.Pod) bool { return !bringsBinary(pod) })
-	view := facts.NewView(&p.Snapshot)
+	pods, view := c.binaryPods(), facts.NewView(&p.Snapshot)
 	if c.binaryUnderWay(ctx, view, pods, r) {
 		passBy(&r.Next, c.Clock.Now().Add(judgeAgain))
 		return
 	}
 	i := slices.IndexFunc(view.SortedNodes, func(node *facts.Node) bool {
-		last := newest(pods, string(node.Name))
-		has := last != nil && c.isOfThisBuild(last) && c.isEvidence(p, last)
-		return !has && !isLeaving(view, node) && rollout.MayTakeBinary(view, node.Name) && !c.isOfFormerOperator(node.Etcd.Revision)
+		// Outside an upgrade, the pod would most likely just replace one that a drain has evicted.
+		canWait := mayBeDrained(node) && !p.Upgrading()
+		return !c.hasBuild(p, pods, node) && !canWait && !isLeaving(view, node) && rollout.MayTakeBinary(view, node.Name) &&
+			!c.isOfFormerOperator(node.Etcd.Revision)
 	})
 	if i < 0 {
 		return
@@ -53,12 +52,41 @@ func (c *controller) bringBinary(ctx context.Context, p *pass.Pass, r *pass.Resu
 		return
 	}
 	if j := slices.IndexFunc(pods, func(pod *corev1.Pod) bool { return pod.Name == wanted.Name }); j >= 0 {
+		// After a rollback, an older pod has this build. It would count again once the pod that replaced its binary is gone.
+		older := slices.IndexFunc(pods, func(pod *corev1.Pod) bool {
+			return pod != pods[j] && pod.Spec.NodeName == wanted.Spec.NodeName && hasSucceeded(pod) && c.isOfThisBuild(pod) && c.isEvidence(p, pod)
+		})
+		if older >= 0 && hasSucceeded(pods[j]) {
+			j = older
+		}
 		c.clearBinaryPod(ctx, pods[j], r)
 		return
 	}
 	err = c.createBinaryPod(ctx, p, wanted)
 	r.Fail(err)
 	r.Again = r.Again || err == nil
+}
+
+// LackBuild names the nodes of voters that are not known to have this operator's build of etcd-member (rule R15.5).
+func LackBuild(o *pass.Operator, config Config, p *pass.Pass) (nodes []string) {
+	c := controller{Operator: o, Config: config}
+	pods := c.binaryPods()
+	for _, m := range facts.NewView(&p.Snapshot).SortedMembers {
+		if !m.Learner && m.Node != nil && !c.hasBuild(p, pods, m.Node) {
+			nodes = append(nodes, string(m.Node.Name))
+		}
+	}
+	return nodes
+}
+
+func (c *controller) binaryPods() []*corev1.Pod {
+	pods, _ := c.AllPods.Pods(namespace).List(labels.Everything()) // Listing a cache cannot fail.
+	return slices.DeleteFunc(pods, func(pod *corev1.Pod) bool { return !bringsBinary(pod) })
+}
+
+func (c *controller) hasBuild(p *pass.Pass, pods []*corev1.Pod, node *facts.Node) bool {
+	last := newest(pods, string(node.Name))
+	return last != nil && c.isOfThisBuild(last) && c.isEvidence(p, last)
 }
 
 // bringsBinary reports whether a pod replaces etcd-member. The pods for files of earlier releases did.

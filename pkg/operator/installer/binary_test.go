@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
@@ -95,4 +96,46 @@ func TestAPodWithABinaryHoldsOthersBackAndIsDeletedWhenAVoterFails(t *testing.T)
 	if _, err := h.AllPods.Pods(namespace).Get("etcd-host-binary-node-a"); err == nil {
 		t.Error("the pod is still there")
 	}
+}
+
+// R15.5
+func TestAHostLacksABuildUntilItsPodHasSucceeded(t *testing.T) {
+	h := newHosts(t)
+	h.OperatorImage, h.upgrading = "next", true
+	// An upgrade reaches a cordoned node too.
+	h.edits = []world.Edit{world.Node(world.A, func(n *facts.Node) { n.Cordoned = true })}
+	for _, step := range []struct {
+		fails string
+		want  []string
+	}{{"node-a", allNodes}, {"node-c", []string{"node-c"}}, {"", nil}} {
+		h.outcome = func(pod *corev1.Pod) corev1.PodPhase {
+			if pod.Spec.NodeName == step.fails {
+				return corev1.PodFailed
+			}
+			return corev1.PodSucceeded
+		}
+		h.clock.Step(installLimit)
+		h.settle()
+		if got := LackBuild(h.Operator, h.Config, h.pass()); !slices.Equal(got, step.want) {
+			t.Errorf("with a failure on %q, %v lack the build, want %v", step.fails, got, step.want)
+		}
+	}
+}
+
+// R13.11, R15.5
+func TestARollbackBringsBackTheBuildThatCameWithTheRevision(t *testing.T) {
+	h := newHosts(t)
+	first := h.OperatorImage
+	for _, pod := range h.made {
+		if pod.Labels[appLabel] == appBinary {
+			pod = pod.DeepCopy()
+			pod.Name, pod.Labels = "installer-2-"+pod.Spec.NodeName, map[string]string{appLabel: appInstaller}
+			_, err := h.Pods.Pods(namespace).Create(t.Context(), pod, metav1.CreateOptions{})
+			h.must(err)
+		}
+	}
+	h.OperatorImage = "next"
+	h.expect("with a new build", appBinary, allNodes...)
+	h.OperatorImage = first
+	h.expect("after the rollback", appBinary, allNodes...)
 }

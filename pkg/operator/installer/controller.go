@@ -57,11 +57,14 @@ type controller struct {
 	Config
 	// listUnknownSince is when the passes began to lack etcd's member list; zero while they have it.
 	listUnknownSince time.Time
+	// records has the last pod that brought files to each node since started.
+	records map[facts.NodeName]*corev1.Pod
+	started time.Time
 }
 
 // New returns the controller.
 func New(o *pass.Operator, config Config) pass.Controller {
-	c := &controller{Operator: o, Config: config}
+	c := &controller{Operator: o, Config: config, started: o.Clock.Now()}
 	return pass.Controller{Name: Name, Act: c.act, MessagePace: messagePace}
 }
 
@@ -129,10 +132,12 @@ func passBy(next *time.Time, t time.Time) {
 
 // isDone reports whether the status says already what a plan wants, and no pod is to be made or deleted.
 func isDone(status *operatorv1.StaticPodOperatorStatus, wanted *plan) bool {
-	if len(wanted.Create) > 0 || len(wanted.Delete) > 0 || !reflect.DeepEqual(status.NodeStatuses, wanted.Statuses) {
-		return false
-	}
-	return pass.Shows(&status.OperatorStatus, conditions(wanted.Statuses, status.LatestAvailableRevision))
+	return len(wanted.Create) == 0 && len(wanted.Delete) == 0 && showsPlan(status, wanted)
+}
+
+func showsPlan(status *operatorv1.StaticPodOperatorStatus, wanted *plan) bool {
+	return reflect.DeepEqual(status.NodeStatuses, wanted.Statuses) &&
+		pass.Shows(&status.OperatorStatus, conditions(wanted.Statuses, status.LatestAvailableRevision))
 }
 
 // carryOut deletes pods first, so that none replaces a manifest without permission. The target is in the status
@@ -154,7 +159,19 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, wanted *plan) e
 			pods = append(pods, pod)
 		}
 	}
-	write := func(ctx context.Context) error { return c.write(ctx, p, wanted, pods) }
+	writesStatus := !showsPlan(&p.Objects.Etcd.Value.Status.StaticPodOperatorStatus, wanted)
+	switch {
+	case !writesStatus:
+	case len(wanted.Delete) > 0:
+		// Only this write can record why a pod was deleted, so it waits for its turn. New pods are decided again after that.
+		pods = nil
+	default:
+		var err error
+		if ctx, err = c.Turns.Take(ctx); err != nil {
+			return err
+		}
+	}
+	write := func(ctx context.Context) error { return c.write(ctx, p, wanted, writesStatus, pods) }
 	return cmp.Or(c.Restart(ctx, p, restarted(p, wanted), write), unmade)
 }
 
@@ -172,10 +189,12 @@ func restarted(p *pass.Pass, wanted *plan) (voter facts.MemberID) {
 	return voter
 }
 
-func (c *controller) write(ctx context.Context, p *pass.Pass, wanted *plan, pods []*corev1.Pod) error {
-	latest := p.Objects.Etcd.Value.Status.LatestAvailableRevision
-	if err := c.Config.Client.ApplyStaticPodOperatorStatus(ctx, manager, applied(wanted.Statuses, latest)); err != nil {
-		return fmt.Errorf("write revisions of nodes into the status of the etcd resource: %w", err)
+func (c *controller) write(ctx context.Context, p *pass.Pass, wanted *plan, status bool, pods []*corev1.Pod) error {
+	if status {
+		latest := p.Objects.Etcd.Value.Status.LatestAvailableRevision
+		if err := c.Config.Client.ApplyStaticPodOperatorStatus(ctx, manager, applied(wanted.Statuses, latest)); err != nil {
+			return fmt.Errorf("write revisions of nodes into the status of the etcd resource: %w", err)
+		}
 	}
 	for _, e := range wanted.Events {
 		c.Recorder.Event(e.Reason, e.Message)

@@ -35,6 +35,23 @@ func (c *controller) noteMemberList(p *pass.Pass, r *pass.Result) {
 	}
 }
 
+// mayBeDrained reports whether a node may be about to reboot, and its etcd lacks nothing. A new pod could get stuck there.
+func mayBeDrained(node *facts.Node) bool { return node.Cordoned && node.Etcd.Ready.Holds() }
+
+// record returns the last pod that brought files to a node. While the node is cordoned, an evicted one still counts
+// (rule R13.10).
+func (c *controller) record(pods []*corev1.Pod, node *facts.Node) *corev1.Pod {
+	last, before := newest(pods, string(node.Name)), c.records[node.Name]
+	if node.Cordoned && before != nil && (last == nil || last.CreationTimestamp.Before(&before.CreationTimestamp)) {
+		return before
+	}
+	if c.records == nil {
+		c.records = map[facts.NodeName]*corev1.Pod{}
+	}
+	c.records[node.Name] = last
+	return last
+}
+
 // isEvidence reports whether a completed pod says what its host has now (rule R13.10). A restore takes the API back in time and
 // leaves hosts in the present, so a pod from another etcd cluster proves nothing. Nor does one for an earlier Node of that name.
 func (c *controller) isEvidence(p *pass.Pass, pod *corev1.Pod) bool {

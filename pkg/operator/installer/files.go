@@ -70,7 +70,13 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 			continue
 		}
 		bringOnlyFiles(wanted, rollout.RestartWithFiles(view, node.Name))
-		if last := newest(pods, string(node.Name)); last != nil && c.isEvidence(p, last) && !isOld(p, last, wanted) {
+		last := c.record(pods, node)
+		if last != nil && c.isEvidence(p, last) && !isOld(p, last, wanted) {
+			continue
+		}
+		// The drain may have evicted the operator along with the record.
+		if until := c.started.Add(installLimit); last == nil && mayBeDrained(node) && c.Clock.Now().Before(until) {
+			passBy(&r.Next, until)
 			continue
 		}
 		if i := slices.IndexFunc(pods, func(pod *corev1.Pod) bool {

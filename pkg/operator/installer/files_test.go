@@ -39,6 +39,7 @@ type hosts struct {
 	edits     []factstest.Edit
 	clusterID uint64
 	uids      map[string]types.UID
+	upgrading bool
 	// outcome says how a pod ends.
 	outcome func(*corev1.Pod) corev1.PodPhase
 	// made are the pods of the last call of settle, and result is that of its last pass.
@@ -95,6 +96,9 @@ func (h *hosts) pass() *pass.Pass {
 		p.Objects.Nodes.Items = append(p.Objects.Nodes.Items, corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, UID: h.uids[name]}})
 	}
 	p.Decisions = decide.About(s)
+	if h.upgrading {
+		passtest.ShowVersions(p, "operator")
+	}
 	return p
 }
 
@@ -221,6 +225,37 @@ func TestADeletedMachineGetsNoPodsOnceItsMemberIsRemoved(t *testing.T) {
 	h.expect("files after the removal", appFiles)
 	h.OperatorImage = "next"
 	h.expect("a build after the removal", appBinary, "node-a", "node-c")
+}
+
+// R13.10
+func TestADrainedNodeGetsAPodOnlyForNewFiles(t *testing.T) {
+	h := newHosts(t)
+	drain := func() {
+		h.edits = []factstest.Edit{factstest.Node(factstest.B, func(n *facts.Node) { n.Cordoned = true })}
+		for _, app := range []string{appFiles, appBinary} {
+			_ = h.Pods.Pods(namespace).Delete(t.Context(), app+"-node-b", metav1.DeleteOptions{})
+		}
+	}
+	want := func(when string, pods ...string) {
+		t.Helper()
+		if got := append(h.settle(), h.settle()...); !slices.Equal(got, pods) {
+			t.Fatalf("%s: made %v, want %v", when, got, pods)
+		}
+	}
+	drain()
+	h.clock.Step(time.Hour)
+	want("after the drain")
+	h.issue("node-b", "renewed")
+	want("with a renewed certificate", appFiles+"-node-b")
+
+	drain()
+	want("after another drain")
+	h.records, h.started = nil, h.clock.Now()
+	want("after a restart of the operator")
+	h.clock.Step(installLimit)
+	want("if the node stays cordoned", appFiles+"-node-b")
+	h.edits = nil
+	want("once it is uncordoned", appBinary+"-node-b")
 }
 
 // R4.9

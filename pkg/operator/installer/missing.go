@@ -8,8 +8,8 @@ import (
 )
 
 // manifestGrace is how long a manifest may be missing before it is reinstalled (rule R13.4). OpenShift's recovery procedures move
-// it away to stop etcd, and then move the data directory.
-const manifestGrace = 2 * time.Minute
+// it away to stop etcd, and then move the data directory. One of its tests expects no install for a good two minutes.
+const manifestGrace = 5 * time.Minute
 
 // MissingPods remembers since when each node has been without its etcd pod. A restart of the operator starts the wait again, and
 // never shortens it. The zero value is ready for use, also by several goroutines.

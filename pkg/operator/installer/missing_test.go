@@ -33,7 +33,7 @@ func TestAManifestThatWasMovedComesBackOnlyAfterAWait(t *testing.T) {
 		{time.Minute, facts.Unknown, ""},
 		{manifestGrace - time.Second, facts.False, reason.ManifestMovedAway},
 		{manifestGrace, facts.False, reason.VoterIsDownAnyway},
-		{5 * time.Minute, facts.True, ""},
+		{6*time.Minute - time.Second, facts.True, ""},
 		{6 * time.Minute, facts.False, reason.ManifestMovedAway},
 	} {
 		if got := judge(step.after, step.present); got.Reason != step.want {
@@ -41,7 +41,7 @@ func TestAManifestThatWasMovedComesBackOnlyAfterAWait(t *testing.T) {
 		}
 	}
 	said := pass.Sentence(judge(7*time.Minute, facts.False))
-	for _, want := range []string{world.Epoch.Add(8 * time.Minute).Format(time.RFC3339), "etcd-pod-1/configmaps/etcd-pod/pod.yaml"} {
+	for _, want := range []string{world.Epoch.Add(11 * time.Minute).Format(time.RFC3339), "etcd-pod-1/configmaps/etcd-pod/pod.yaml"} {
 		if !strings.Contains(said, want) {
 			t.Errorf("%q lacks %q", said, want)
 		}

@@ -32,7 +32,14 @@ func findings(p *pass.Pass, wait reason.Finding) []pass.Line {
 	for _, w := range p.Membership.Warnings {
 		all = append(all, say(p, w.Finding))
 	}
-	return all
+	// The installer reports a missing manifest, and brings it back about when this would advise deleting the Node (rule R13.4).
+	return slices.DeleteFunc(all, func(l pass.Line) bool {
+		if l.About.Reason != reason.NodeOfLostMemberRemains {
+			return false
+		}
+		node := facts.NewView(&p.Snapshot).Node(facts.NodeName(l.About.Other))
+		return node.IsReady() && node.Etcd.Present.Fails()
+	})
 }
 
 // progress says what is under way: the replacement of each Machine that is deleting and hosts a member, for as long as it

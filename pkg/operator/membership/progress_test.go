@@ -81,6 +81,10 @@ func TestConditionsOfWaits(t *testing.T) {
 		"a voter reboots where there are no Machines": {
 			[]factstest.Edit{factstest.NoMachineAPI(), factstest.HostDead(factstest.B, time.Minute)}, asExpected, reason.NodeOfLostMemberRemains, 5 * time.Minute,
 		},
+		"the manifest of a voter was moved where there are no Machines": {
+			[]factstest.Edit{factstest.NoMachineAPI(), factstest.Unhealthy(factstest.B, time.Minute),
+				factstest.Node(factstest.B, func(n *facts.Node) { n.Etcd = facts.EtcdPod{Present: facts.False} })}, asExpected, asExpected, never,
+		},
 		"a voter with damaged data waits to be mended": {
 			[]factstest.Edit{factstest.Unhealthy(factstest.B, time.Minute), func(w *factstest.World) {
 				pod := &w.Node(factstest.B).Etcd

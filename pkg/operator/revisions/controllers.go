@@ -40,7 +40,7 @@ type Config struct {
 	Operand         v1helpers.KubeInformersForNamespaces
 	Nodes           informers.SharedInformerFactory
 	Infrastructures configinformers.InfrastructureInformer
-	// Versions are those that ClusterOperator etcd reports. They change when a pass of Source says so.
+	// Versions are those that ClusterOperator etcd reports. WithVersion changes them.
 	Versions status.VersionGetter
 	Source   pass.Source
 	// LatestHasPod reports whether the latest revision of a pass has the pod that this operator makes.
@@ -67,8 +67,8 @@ func New(c Config) []factory.Controller {
 		pass.WhileManaged(c.Client, time.Minute, node.NewNodeController(instance, c.Client, c.Nodes, c.Recorder, arbiters)).
 			WithInformers(resource, c.Nodes.Core().V1().Nodes().Informer()).ToController("NodeController", c.Recorder),
 		pass.WhileManaged(c.Client, time.Minute, staticpodstate.NewStaticPodStateController(
-			instance, namespace, staticPod, instance, operand, reporter(), excusedPods,
-			versions{c.Versions, c.Source, c.LatestHasPod}, c.Recorder)).
+			// WithVersion reports the versions. library-go would ask only whether all pods have the new image.
+			instance, namespace, staticPod, instance, operand, reporter(), excusedPods, status.NewVersionGetter(), c.Recorder)).
 			WithInformers(resource, pods.Informer()).ToController("StaticPodStateController", withoutTransitions{c.Recorder}),
 		pass.WhileManaged(c.Client, time.Minute, installerstate.NewInstallerStateController(
 			instance, operand, cachedPods, c.Kubernetes.CoreV1(), reporter(), namespace, c.Recorder)).

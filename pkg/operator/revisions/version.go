@@ -1,26 +1,53 @@
 package revisions
 
 import (
-	"github.com/openshift/library-go/pkg/operator/status"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// versions lets ClusterOperator etcd show another version only when pkg/decide/rollout allows it (rule R15.5).
-// library-go asks only whether all etcd pods that it finds have the new image. What is not taken now is offered again within a minute.
-type versions struct {
-	status.VersionGetter
-	source       pass.Source
-	latestHasPod func(*pass.Pass) bool
+// WithVersion adds to a controller that it lets ClusterOperator etcd show this release's versions, and is Progressing until
+// then (rule R15.5). A condition of its own would stay True after a rollback to a release that does not know it.
+// lackBuild names the voters' nodes that do not have this build of etcd-member.
+func WithVersion(controller pass.Controller, c Config, operator, operand string, lackBuild func(*pass.Pass) []string) pass.Controller {
+	act := controller.Act
+	controller.Act = func(ctx context.Context, p *pass.Pass) pass.Result {
+		r := act(ctx, p)
+		if c.Versions.GetVersions()["operator"] == operator {
+			return r
+		}
+		switch waits := versionWaitsFor(p, c.LatestHasPod(p), lackBuild); {
+		case waits == "":
+			c.Versions.SetVersion(instance, operand)
+			c.Versions.SetVersion("operator", operator)
+		case p.Snapshot.VersionCurrent == facts.Unknown:
+			r.Unread = true
+		case p.Upgrading():
+			r.Progress = append(slices.Clip(r.Progress),
+				pass.Line{Reason: "Upgrading", Text: fmt.Sprintf("the upgrade to %s is waiting %s", operator, waits)})
+		}
+		return r
+	}
+	return controller
 }
 
-// SetVersion implements status.VersionGetter.
-func (v versions) SetVersion(operand, version string) {
-	p := v.source.Latest()
-	if p == nil || !rollout.MayShowVersion(facts.NewView(&p.Snapshot), v.latestHasPod(p), p.Upgrading()) {
-		return
+// versionWaitsFor is empty once the version may be shown.
+func versionWaitsFor(p *pass.Pass, latestHasPod bool, lackBuild func(*pass.Pass) []string) string {
+	view := facts.NewView(&p.Snapshot)
+	if !rollout.MayShowVersion(view, latestHasPod, false) {
+		return "until every voter is healthy and runs the etcd pod of that release"
 	}
-	v.VersionGetter.SetVersion(operand, version)
+	if nodes := lackBuild(p); p.Upgrading() && len(nodes) > 0 {
+		return "until the new etcd-member is installed on " + strings.Join(nodes, ", ") +
+			"; a node gets it while it is Ready and not on hold, and all desired voters are healthy"
+	}
+	if !rollout.MayShowVersion(view, latestHasPod, p.Upgrading()) {
+		return "for the data consistency check"
+	}
+	return ""
 }

@@ -1,6 +1,8 @@
 package revisions
 
 import (
+	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -12,6 +14,20 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass/passtest"
 )
+
+// judgeVersion returns the version that is shown after a pass, and what the controller reports.
+func judgeVersion(t *testing.T, p *pass.Pass, latestHasPod bool, lackBuild ...string) (version, progress string) {
+	config := Config{Versions: status.NewVersionGetter(), LatestHasPod: func(*pass.Pass) bool { return latestHasPod }}
+	config.Versions.SetVersion("operator", "old")
+	idle := pass.Controller{Act: func(context.Context, *pass.Pass) pass.Result { return pass.Result{} }}
+	controller := WithVersion(idle, config, "new", "new etcd", func(*pass.Pass) []string { return lackBuild })
+	condition := pass.Condition("", controller.Act(t.Context(), p).Progress)
+	shown := config.Versions.GetVersions()
+	if (shown["operator"] == "new") != (shown["etcd"] == "new etcd") {
+		t.Errorf("the versions are %v", shown)
+	}
+	return shown["operator"], condition.Message
+}
 
 // R15.5
 func TestTheVersionChangesWhenEveryMemberHasItAndIsHealthy(t *testing.T) {
@@ -32,53 +48,35 @@ func TestTheVersionChangesWhenEveryMemberHasItAndIsHealthy(t *testing.T) {
 		{"there is no revision yet", []world.Edit{world.Runs(0, world.A, world.B, world.C), world.Facts(func(s *facts.Snapshot) { s.LatestRevision = 0 })}, "old"},
 		{"nobody knows the members", []world.Edit{world.Facts(func(s *facts.Snapshot) { s.MemberList, s.Members = facts.Unknown, nil })}, "old"},
 	} {
-		var source passtest.Source
-		v := versions{status.NewVersionGetter(), &source, func(*pass.Pass) bool { return true }}
-		v.VersionGetter.SetVersion("operator", "old")
-		v.SetVersion("operator", "before the first pass")
-		source.Publish(pass.Pass{Decisions: decide.About(world.New(test.edits...))})
-		v.SetVersion("operator", "new")
-		if got := v.GetVersions()["operator"]; got != test.want {
-			t.Errorf("%s: the version is %q, want %q", test.name, got, test.want)
+		p := pass.Pass{Decisions: decide.About(world.New(test.edits...))}
+		if got, progress := judgeVersion(t, &p, true); got != test.want || progress != "" {
+			t.Errorf("%s: the version is %q, want %q; outside an upgrade it reports %q", test.name, got, test.want, progress)
 		}
 	}
 }
 
-// R15.7
-func TestAnUpgradeEndsAfterTheLastComparison(t *testing.T) {
+// R15.5, R15.7
+func TestAnUpgradeIsProgressingUntilItsVersionIsShown(t *testing.T) {
 	for name, test := range map[string]struct {
-		shown string
-		agree facts.Fact
-		want  string
+		shown     string
+		agree     facts.Fact
+		hasPod    bool
+		lackBuild []string
+		want      string
+		says      string
 	}{
-		"the voters agree":             {"operator", facts.True, "new"},
-		"they were not compared yet":   {"operator", facts.Unknown, ""},
-		"they differ":                  {"operator", facts.False, ""},
-		"a new cluster waits for none": {"raw-internal", facts.Unknown, "new"},
+		"all is done":                       {"operator", facts.True, true, nil, "new", ""},
+		"no revision has the new pod yet":   {"operator", facts.True, false, nil, "old", "runs the etcd pod"},
+		"two hosts have the old build":      {"operator", facts.True, true, []string{"node-b", "node-c"}, "old", "on node-b, node-c;"},
+		"the voters were not compared yet":  {"operator", facts.Unknown, true, nil, "old", "consistency check"},
+		"the voters differ":                 {"operator", facts.False, true, nil, "old", "consistency check"},
+		"a new cluster waits only for pods": {"raw-internal", facts.Unknown, true, []string{"node-b"}, "new", ""},
 	} {
 		p := pass.Pass{Decisions: decide.About(world.New(world.Facts(func(s *facts.Snapshot) { s.VotersAgree = test.agree })))}
 		passtest.ShowVersions(&p, test.shown)
-		var source passtest.Source
-		source.Publish(p)
-		v := versions{status.NewVersionGetter(), &source, func(*pass.Pass) bool { return true }}
-		v.SetVersion("operator", "new")
-		if got := v.GetVersions()["operator"]; got != test.want {
-			t.Errorf("%s: the version is %q, want %q", name, got, test.want)
-		}
-	}
-}
-
-// R15.5: with the same image of etcd, all voters are up to date for the seconds until the revision with the new pod is made.
-func TestTheVersionWaitsForTheRevisionWithTheNewPod(t *testing.T) {
-	for made, want := range map[bool]string{false: "", true: "new"} {
-		p := pass.Pass{Decisions: decide.About(world.New(world.Facts(func(s *facts.Snapshot) { s.VotersAgree = facts.True })))}
-		passtest.ShowVersions(&p, "operator")
-		var source passtest.Source
-		source.Publish(p)
-		v := versions{status.NewVersionGetter(), &source, func(*pass.Pass) bool { return made }}
-		v.SetVersion("operator", "new")
-		if got := v.GetVersions()["operator"]; got != want {
-			t.Errorf("the revision is made: %t; the version is %q, want %q", made, got, want)
+		got, progress := judgeVersion(t, &p, test.hasPod, test.lackBuild...)
+		if got != test.want || !strings.Contains(progress, test.says) || (progress == "") != (test.says == "") {
+			t.Errorf("%s: the version is %q, want %q; it reports %q, want %q", name, got, test.want, progress, test.says)
 		}
 	}
 }

@@ -41,7 +41,11 @@ func (w *walker) fault(f faults.Fault) {
 		if f.Moves {
 			w.arrived(h)
 		}
-		w.step("wait: {until: 'member(%q).healthy', within: 4m}", h.name)
+		minutes := 4
+		if f.Name == "lose-manifest" {
+			minutes = 7
+		}
+		w.step("wait: {until: 'member(%q).healthy', within: %dm}", h.name, minutes)
 	})
 }
 

@@ -96,8 +96,8 @@ func faultMove(f faults.Fault) move {
 	case f.Moves:
 		m.seconds, m.asks = 60, []string{"NewAddress"}
 	case f.Name == "lose-manifest":
-		// The operator waits for two minutes before it installs the manifest again.
-		m.seconds, m.asks = 130, []string{"Install"}
+		// The operator waits for five minutes before it installs the manifest again.
+		m.seconds, m.asks = 310, []string{"Install"}
 	}
 	return m
 }

@@ -1,12 +1,12 @@
 name: lost-manifest
-about: The manifest of etcd's pod is deleted on one host; the operator leaves it alone for two minutes and says so, then installs the same revision there again, and touches no other member.
+about: The manifest of etcd's pod is deleted on one host; the operator leaves it alone for five minutes and says so, then installs the same revision there again, and touches no other member.
 control-planes: 3
 operator-pod: true
 victims: [poor]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 min-voters: 3
-deadline: 6m
+deadline: 9m
 always:
 - name: the revision stays the same
   that: revision <= 1
@@ -23,7 +23,7 @@ steps:
     within: 1m
 - hold:
     that: not member("$poor").healthy and all(revisions, .target == 0)
-    for: 90s
+    for: 270s
 - wait:
     until: healthyVoters == 3 and all(revisions, .current == 1 and .target == 0)
     within: 90s
