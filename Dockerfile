@@ -4,6 +4,8 @@ ARG BASE_IMAGE=registry.access.redhat.com/ubi9/ubi-minimal:latest
 
 FROM ${BUILDER_IMAGE} AS builder
 ARG VERSION=unknown
+# v1.0.0 makes binaries that run in FIPS mode.
+ARG GOFIPS140=off
 WORKDIR /src
 COPY . .
 # The binary must not depend on the C library of the image that built it. Its libraries are fully optimised.

@@ -26,9 +26,9 @@ check_gofmt() {
 	}
 }
 
-check_vet() { "$GO" vet -tags integration ./...; }
+check_vet() { "$GO" vet -tags integration,fips ./...; }
 
-check_staticcheck() { "$GO" tool staticcheck -tags integration ./...; }
+check_staticcheck() { "$GO" tool staticcheck -tags integration,fips ./...; }
 
 check_tidy() { "$GO" mod tidy -diff; }
 

@@ -14,6 +14,7 @@ import (
 
 var (
 	errKMS   = errors.New("encrypted by a KMS, whose key is not in any backup; only a restore of the cluster can read it")
+	errFIPS  = errors.New("encrypted with secretbox, which is not approved in FIPS mode; read it with an ordinary build")
 	errNoKey = errors.New("put the backup's own static_kuberesources_*.tar.gz beside the snapshot, or use --encryption-config")
 )
 
@@ -43,6 +44,9 @@ func (r keyring) read(key, value []byte) (*object, error) {
 	provider, _, _ := strings.Cut(name, ":")
 	if provider == "kms" {
 		return nil, errKMS
+	}
+	if keyspace.Unapproved(provider) {
+		return nil, errFIPS
 	}
 	err := fmt.Errorf("encrypted with key %s, which was not found; %w", name, errNoKey)
 	for _, secret := range r[name] {

@@ -9,6 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/openshift/cluster-etcd-operator/test/fipstest"
 )
 
 var shop = Request{Namespace: "shop", Secrets: true}
@@ -166,6 +168,17 @@ func TestObjectsLoseOnlyWhatBelongedToTheOldOnes(t *testing.T) {
 	}
 	got.want(t, strings.Replace(got.names, "PersistentVolume/lost", "", 1), "already being deleted", "services/ports (was 30001)",
 		"retained: persistentvolumeclaims/b (was persistentvolumes/lost)", "oc patch pv")
+}
+
+func TestFIPSModeDoesNotDecryptSecretbox(t *testing.T) {
+	if !fipstest.Enter(t) {
+		return
+	}
+	const key = "/kubernetes.io/secrets/shop/db"
+	w := newWorld(t)
+	w.put(key, encrypt(t, "secretbox", 1, key, stored(t, describe(key, "v1 Secret", "", "data: {password: YQ==}"))))
+	w.configs = [][]byte{[]byte(configOf("secretbox", 1))}
+	w.recover(shop).want(t, "Namespace/shop", "not approved in FIPS mode")
 }
 
 func TestEachAPIServersKeysAreFound(t *testing.T) {

@@ -59,7 +59,7 @@ func Cause(err error) Failure {
 	_, noAnswer := errors.AsType[*url.Error](err)
 	operation, _ := errors.AsType[*net.OpError](err)
 	switch r := responseOf(err); {
-	case badSetting, slices.Contains(wrongCodes, r.Code), r.StatusCode/100 == 3:
+	case badSetting, errors.Is(err, errFIPS), slices.Contains(wrongCodes, r.Code), r.StatusCode/100 == 3:
 		return SettingsInvalid
 	case errors.Is(err, errShared):
 		return DirectoryShared

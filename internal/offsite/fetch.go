@@ -51,6 +51,9 @@ func (o *Options) AddFlags(flags *pflag.FlagSet) {
 
 // Identities reads the private key. No error quotes it.
 func (o Options) Identities() ([]age.Identity, error) {
+	if err := CheckFIPS(); err != nil {
+		return nil, err
+	}
 	if o.identities != nil && *o.identities != nil {
 		return *o.identities, nil
 	}

@@ -53,6 +53,9 @@ func Open(settings Settings) (*Store, error) {
 
 // open takes BUCKET or BUCKET/DIRECTORY.
 func open(settings Settings, location string) (*Store, error) {
+	if err := CheckFIPS(); err != nil {
+		return nil, fmt.Errorf("off-site copies cannot be used: %w", err)
+	}
 	if err := settings.require(Endpoint, AccessKeyID, SecretAccessKey); err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"crypto/fips140"
 	"fmt"
 	"maps"
 	"slices"
@@ -50,8 +51,9 @@ func (i *Inspection) Preflight() Preflight {
 	var p Preflight
 	report := i.Diagnosis
 	p.diagnosis(report)
-	if i.fips != "" {
-		p.Against = append(p.Against, "the cluster is in FIPS mode ("+i.fips+"), and this operator's image is not a FIPS build")
+	if i.fips != "" && !fips140.Enabled() {
+		p.Against = append(p.Against, "the cluster is in FIPS mode ("+i.fips+"), and this is not a FIPS build; "+
+			"run preflight in an image that is; see docs/install.md#fips")
 	}
 	unsound := report.Has(diagnosis.SplitBrain, diagnosis.QuorumLost, diagnosis.RevisionsDiffer, diagnosis.AlarmRaised, diagnosis.MemberRestarting)
 	p.check(&i.Objects, i.Snapshot, i.Faults, !unsound)

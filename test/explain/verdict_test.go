@@ -17,6 +17,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather/mustgathertest"
+	"github.com/openshift/cluster-etcd-operator/test/fipstest"
 )
 
 const (
@@ -258,5 +259,16 @@ func TestAnEmptyPathIsWrongUsage(t *testing.T) {
 				t.Errorf("%s %v: exit status %d: %s", subcommand, flags, status, text)
 			}
 		}
+	}
+}
+
+func TestAFIPSBuildCanTakeOverAFIPSCluster(t *testing.T) {
+	if !fipstest.Enter(t) {
+		return
+	}
+	g := stockGather(t)
+	g.addConfigMap("cluster-config-v1", "install-config", "fips: true\n")
+	if checked, status := g.run("preflight", "--from-dir"); status != 0 {
+		t.Errorf("preflight exits with %d:\n%s", status, checked)
 	}
 }

@@ -40,6 +40,29 @@ func TestTheImageHasWhatAReleaseAndTheInstallerLookFor(t *testing.T) {
 	}
 }
 
+func TestOpenShiftsCIBuildsTheSameImageWithOurGo(t *testing.T) {
+	read := func(name string) string {
+		content, err := os.ReadFile(filepath.Join("..", "..", name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(content)
+	}
+	steps := func(name string) string {
+		_, text, _ := strings.Cut(read(name), " AS builder\n")
+		return regexp.MustCompile(`(?m)^FROM .*`).ReplaceAllString(text, "FROM")
+	}
+	if ours := steps("Dockerfile"); ours != steps("Dockerfile.ocp") || !strings.Contains(ours, "\nARG GOFIPS140=off\n") {
+		t.Error("Dockerfile and Dockerfile.ocp differ in more than their base images, or cannot build for FIPS mode")
+	}
+	version := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(read("go.mod"))[1]
+	for _, name := range []string{"Dockerfile.ocp", ".ci-operator.yaml"} {
+		if !strings.Contains(read(name), "golang-"+version+"-") {
+			t.Errorf("%s names no builder with Go %s", name, version)
+		}
+	}
+}
+
 // The names of tags are those by which the installer and other operators ask a release for images.
 func TestAReleaseKnowsBothImagesByTheirNames(t *testing.T) {
 	content, err := os.ReadFile(filepath.Join("..", "..", "manifests", imageReferences))

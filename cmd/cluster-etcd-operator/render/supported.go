@@ -1,6 +1,7 @@
 package render
 
 import (
+	"crypto/fips140"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -27,9 +28,10 @@ var channelOfOpenShift4 = regexp.MustCompile(`-4\.(\d+)$`)
 func (o Options) checkSupported(infrastructure *configv1.Infrastructure, config *installConfig) error {
 	const noPacemaker = "asks for two nodes with fencing, and this operator does not set up Pacemaker"
 	switch topology := infrastructure.Status.ControlPlaneTopology; {
-	case config.FIPS:
+	case config.FIPS && !fips140.Enabled():
 		return &facts.InputError{
-			Object: o.ClusterConfig, Field: "fips", Problem: "is set, and this operator is not a FIPS build", Remedy: useStock,
+			Object: o.ClusterConfig, Field: "fips", Problem: "is set, and this operator is not a FIPS build",
+			Remedy: "build its image for FIPS mode; see docs/install.md#fips",
 		}
 	case topology == configv1.DualReplicaTopologyMode:
 		return &facts.InputError{

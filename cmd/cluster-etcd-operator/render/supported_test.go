@@ -4,7 +4,20 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/openshift/cluster-etcd-operator/test/fipstest"
 )
+
+func TestAFIPSBuildInstallsAFIPSCluster(t *testing.T) {
+	if !fipstest.Enter(t) {
+		return
+	}
+	b := newBench(t)
+	b.put(b.ClusterConfig, strings.Replace(configured, "{replicas: 3}", "{replicas: 3}\n    fips: true", 1))
+	if err := Run(t.Context(), b.Options, b.Host); err != nil || len(b.written()) == 0 {
+		t.Errorf("got %v and %v", err, b.written())
+	}
+}
 
 func TestAnUnsupportedClusterIsRefusedBeforeAnythingIsWritten(t *testing.T) {
 	for name, test := range map[string]struct{ config, topology, channel, says string }{

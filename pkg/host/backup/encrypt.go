@@ -12,6 +12,7 @@ import (
 	"filippo.io/age"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
@@ -21,6 +22,14 @@ const encrypted = ".age"
 
 // scratch has the plain files until they are encrypted. Nothing that can be read comes to the place of the backup.
 const scratch = "/var/tmp"
+
+// checkEncryption refuses a backup that this process may not encrypt.
+func (c Config) checkEncryption() error {
+	if len(c.EncryptFor) == 0 {
+		return nil
+	}
+	return offsite.CheckFIPS()
+}
 
 // hide has the plain files written without a name. So nobody finds them, and nothing is left when this program ends, however that happens.
 func (t *taking) hide() error {

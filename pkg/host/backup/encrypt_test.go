@@ -11,6 +11,8 @@ import (
 
 	"filippo.io/age"
 	"golang.org/x/sys/unix"
+
+	"github.com/openshift/cluster-etcd-operator/test/fipstest"
 )
 
 func newKey(t *testing.T) *age.X25519Identity {
@@ -66,6 +68,24 @@ func TestAnEncryptedBackupIsReadWithAnyOfItsKeys(t *testing.T) {
 		if found := good(t, h.folder); len(found) != 1 {
 			t.Errorf("found %+v", found)
 		}
+	}
+}
+
+func TestFIPSModeRefusesAnEncryptedBackupAndMakesNoPlainOneInstead(t *testing.T) {
+	if !fipstest.Enter(t) {
+		return
+	}
+	h := newHost(t)
+	h.EncryptFor = []age.Recipient{newKey(t).Recipient()}
+	if _, err := h.take(t.Context(), h.from, h.folder, false); err == nil || !strings.Contains(err.Error(), "FIPS mode") {
+		t.Errorf("got %v", err)
+	}
+	if left := filesIn(t, h.folder); len(left) > 0 {
+		t.Errorf("left: %v", left)
+	}
+	h.EncryptFor = nil
+	if _, err := h.take(t.Context(), h.from, h.folder, false); err != nil {
+		t.Errorf("a backup that nobody wants encrypted: %v", err)
 	}
 }
 

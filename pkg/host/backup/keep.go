@@ -183,6 +183,9 @@ func (c Config) takeForSchedule(ctx context.Context, from source, folder string,
 	if doubt := decide.Doubt(from.compared(ctx).Member); doubt.Reason != "" {
 		return Backup{}, errors.New(say(doubt, from.silence).Message)
 	}
+	if err := c.checkEncryption(); err != nil {
+		return Backup{}, err
+	}
 	if err := c.leaveRoom(from, folder); err != nil {
 		return Backup{}, err
 	}

@@ -149,6 +149,9 @@ func (t *taking) run(ctx context.Context) error {
 
 // begin finds a name that is free. Several backups may be made within a second.
 func (t *taking) begin(context.Context) error {
+	if err := t.checkEncryption(); err != nil {
+		return err
+	}
 	t.manifest.Files = map[string]File{}
 	t.manifest.Cluster = strconv.FormatUint(t.from.header.ClusterID, 16)
 	t.manifest.Member = t.from.header.Member.String()

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 )
@@ -45,6 +46,9 @@ func (r *restoring) keepKeys(ctx context.Context) error {
 	// check has reported an archive that cannot be read.
 	archived, _ := r.backup.Encryption()
 	known := slices.Concat(archived.Keys(), live[kubeAPIServer].Keys())
+	if slices.ContainsFunc(known, func(k backupfile.Key) bool { return keyspace.Unapproved(strings.Split(k.Name, ":")[0]) }) {
+		fmt.Fprintln(r.Out, "WARNING: what is encrypted with secretbox is not read, since that is not approved in FIPS mode.")
+	}
 	restored, err := readKeyData(ctx, r.backup.Database, known, r.Now())
 	if err != nil {
 		return fmt.Errorf("read the encryption keys in the snapshot: %w", err)

@@ -133,7 +133,7 @@ func bring(ctx context.Context, repository, module string, parts []part, progres
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return fmt.Errorf("make folder of parts: %w", err)
 	}
-	version, err := exec.CommandContext(ctx, "go", "env", "GOVERSION").Output()
+	version, err := exec.CommandContext(ctx, "go", "env", "GOVERSION", "GOFIPS140").Output()
 	if err != nil {
 		return fmt.Errorf("ask go for its version (is Go installed?): %w", err)
 	}
@@ -249,7 +249,7 @@ func fileName(program string) string {
 	return path.Base(majorVersion.ReplaceAllString(program, ""))
 }
 
-// key changes whenever the part must be made again: with the version of Go, those
+// key changes whenever the part must be made again: with Go or its FIPS module, the versions
 // of the module, and the part's own sources.
 func (p part) key(repository, module, version string) (string, error) {
 	hash := sha256.New()
