@@ -92,7 +92,7 @@ test: ## Run the unit tests, the small worlds of the models, and one replacement
 
 .PHONY: test-ci
 test-ci: ## Run what CI runs besides verify and test: all worlds, race detector, integration, more of the lab
-	@hack/steps.sh test-exhaustive test-model test-race test-integration test-lab-sources test-lab-failures
+	@hack/steps.sh test-exhaustive test-model test-race test-integration test-lab-sources test-lab-failures test-oc
 
 # The import rules read more than the test cache knows of. test-model sees that the model finds faults.
 .PHONY: test-unit
@@ -112,11 +112,11 @@ test-integration: lab-parts s3-server ## Run clients and controllers against rea
 
 .PHONY: s3-server
 s3-server: ## Install the S3 server of the tests into bin/s3, if micromamba is there
-	@hack/s3-server.sh
+	@hack/conda.sh s3
 
 .PHONY: test-minio
 test-minio: ## Run the tests of off-site copies against MinIO, which micromamba installs into bin/minio
-	@hack/s3-server.sh minio
+	@hack/conda.sh minio
 	S3_SERVER=minio $(GO_TEST) -tags integration -count=1 -parallel 4 -timeout 20m ./test/integration/s3 | $(REPORT)
 
 .PHONY: test-power-cuts
@@ -129,7 +129,16 @@ test-bit-flips: lab-parts ## Flip 200 random bits of a member's database and WAL
 
 .PHONY: test-remedies
 test-remedies: lab-parts ## Break real members in many ways, and follow the remedies of explain (minutes)
-	SLOW_REMEDIES=1 $(GO) test -tags integration -count=1 -v -timeout 30m -run SlowRemedies ./test/integration/etcd
+	SLOW_REMEDIES=1 $(GO) test -tags integration -count=1 -v -timeout 30m -parallel 6 -run SlowRemedies ./test/integration/etcd
+
+# etcd and Kubernetes are built in that mode too. The next target that needs them builds the ordinary ones again.
+.PHONY: test-fips
+test-fips: export GOFIPS140 := v1.0.0
+test-fips: export CGO_ENABLED := 0
+test-fips: ## Build everything for FIPS mode, check the binaries, and install, replace, rotate and restore with them
+	$(MAKE) build lab-parts
+	$(GO) test -vet=off -tags fips -count=1 ./test/fipstest
+	bin/etcdlab run install replace-one rotate-signer restore
 
 .PHONY: test-next-etcd
 test-next-etcd: lab-parts ## Run the tests with real etcd processes against version NEXT_ETCD
@@ -163,7 +172,7 @@ test-fuzz: ## Run every fuzz target for FUZZTIME (default 60s) each
 	@GO=$(GO) FUZZTIME=$(FUZZTIME) hack/fuzz.sh
 
 .PHONY: test-all
-test-all: test test-ci test-minio test-power-cuts test-bit-flips test-remedies test-next-etcd test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
+test-all: test test-ci test-minio test-power-cuts test-bit-flips test-remedies test-next-etcd test-fips test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
 
 .PHONY: mutate
 mutate: ## Break the code in small ways and see that a test notices
@@ -186,7 +195,7 @@ lab-parts: ## Build the local control plane: API server, kubelet, etcd, Machine 
 tools: lab-parts ## Build the etcd that tests run into bin/tools/
 	mkdir -p bin/tools && ln -sf ../lab/etcd bin/tools/etcd
 
-.PHONY: demo lab test-replacement test-lab-failures test-lab-sources test-lab test-lab-further test-lab-full selftest campaign
+.PHONY: demo lab test-replacement test-lab-failures test-oc test-manual test-lab-sources test-lab test-lab-further test-lab-full selftest campaign
 demo: ## Replace a machine under load on the local control plane, watch it, and judge what happened
 lab: ## Start the local control plane with the operator, and show it until Ctrl-C
 test-replacement: ## Install a cluster on the local control plane, and replace one of its machines
@@ -194,8 +203,10 @@ test-lab-failures: ## Play a dead host and a restore on the local control plane
 test-lab-sources: ## Lint the local control plane, and run those of its tests that start nothing
 test-lab: ## Do the three above
 test-lab-further: ## Play further replacements, drains and a CA rotation on the local control plane
+test-oc: ## Run the manual's commands that only read with the real oc, which micromamba installs into bin/oc
+test-manual: ## Run all commands of the manual that the lab can, with that oc (an hour)
 test-lab-full: ## Play every scenario, six of them with three seeds, and test the local control plane itself
 selftest: ## Break the operator's rules, one at a time, and see that the scenarios notice
 campaign: ## Play random walks of faults on the local control plane for half an hour
-demo lab test-replacement test-lab-failures test-lab-sources test-lab test-lab-further test-lab-full selftest campaign:
+demo lab test-replacement test-lab-failures test-oc test-manual test-lab-sources test-lab test-lab-further test-lab-full selftest campaign:
 	@$(MAKE) --no-print-directory -C lab $@

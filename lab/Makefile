@@ -88,14 +88,26 @@ test-lab-failures: operator build
 test-lab-further: operator build ## Play further situations that the operator must carry through
 	../bin/etcdlab run --seed $(SEED) $(FURTHER)
 
+# The lab uses the oc that is on PATH, or else a stand-in.
+.PHONY: test-oc test-manual programs
+test-oc test-manual test-scenarios: export PATH := $(abspath ../bin/oc/bin):$(PATH)
+programs:
+	@../hack/conda.sh s3
+	@../hack/conda.sh oc
+
+test-oc: operator build programs
+	../bin/etcdlab run --seed $(SEED) manual-inspect
+
+test-manual: operator build programs
+	../bin/etcdlab run --seed $(SEED) $$(../bin/etcdlab list --names | grep -e ^manual- -e -from-the-bucket)
+
 .PHONY: test-live
 test-live: ## Run the tests that bring up labs without the operator
 	$(GO) test -count=1 -p 1 -timeout 30m ./...
 
 # One that fails keeps no other from being played.
 .PHONY: test-scenarios
-test-scenarios: operator build ## Play every scenario with the operator, the first six with each of FULL_SEEDS
-	../hack/s3-server.sh
+test-scenarios: operator build programs ## Play every scenario with the operator, the first six with each of FULL_SEEDS
 	failed=0; \
 	for seed in $(FULL_SEEDS); do ../bin/etcdlab run --seed $$seed $(REPEATED) || failed=1; done; \
 	others=$$(../bin/etcdlab list --names | grep -vxF "$$(printf '%s\n' $(REPEATED))"); \

@@ -35,7 +35,7 @@ const (
 )
 
 // ErrNotInstalled is a reason to skip a test.
-var ErrNotInstalled = errors.New("no S3 server: run hack/s3-server.sh, which needs micromamba")
+var ErrNotInstalled = errors.New("no S3 server: run `make s3-server`, which needs micromamba")
 
 // Server is one SeaweedFS process, or one of MinIO if S3_SERVER is minio.
 type Server struct {

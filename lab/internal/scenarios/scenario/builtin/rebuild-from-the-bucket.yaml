@@ -1,4 +1,4 @@
-# The commands are those of docs/rebuild.md. hack/s3-server.sh installs the S3 server and age.
+# The commands are those of docs/rebuild.md. `make s3-server` installs the S3 server and age.
 name: rebuild-from-the-bucket
 about: All three hosts are destroyed with their disks; the bucket and its keys bring the cluster back on new hosts, and a worker's pod never notices.
 control-planes: 3
@@ -18,6 +18,7 @@ steps:
     - bash
     - -ec
     - |
+      kubectl create namespace shop
       kubectl create secret generic kept --from-literal=state=before
       kubectl create secret generic node-kubeconfigs -n openshift-kube-apiserver --from-file=lb-ext.kubeconfig=<(kubectl config view --raw --flatten)
       for role in master worker; do
@@ -35,10 +36,9 @@ steps:
     - -ec
     - |
       tools=$$(dirname "$$(readlink "$$(command -v kubectl)")")/../s3/bin
-      test -x "$$tools/weed" || { echo "run hack/s3-server.sh first"; exit 1; }
+      test -x "$$tools/weed" || { echo "run make s3-server first"; exit 1; }
       cat >tools <<END
       PATH=$$tools:$$tools/../..:\$$PATH
-      oc() { if [[ \$$1 == etcd ]]; then oc-etcd "\$${@:2}"; else kubectl "\$$@"; fi; }
       END
       mkdir -p s3
       echo '{"identities": [
@@ -81,9 +81,14 @@ steps:
       rm -r drill
     within: 1m
 # Only the journal has this Secret.
-- run: {command: [kubectl, create, secret, generic, late, --from-literal=state=after]}
+- run: {command: [kubectl, create, secret, generic, late, -n, shop, --from-literal=state=after]}
 - run:
-    command: [oc-etcd, recover, --identity, laptop/key.txt, --settings, laptop/offsite, --from, "s3://etcd-backups", -n, default, --at, latest, secret/late]
+    command:
+    - bash
+    - -ec
+    - |
+      cd laptop
+      oc etcd recover --identity key.txt --settings offsite --from s3://etcd-backups --namespace shop --at latest secret/late
     within: 2m
 - destroy: {host: master-0}
 - destroy: {host: master-1}
@@ -164,7 +169,7 @@ steps:
       exec >>log/rebuild.txt 2>&1
       cd laptop
       for twice in 1 2; do
-        KUBECONFIG=/nonexistent oc-etcd rebuild --finish master-3 --kubeconfig rebuild/kubeconfig rebuild
+        KUBECONFIG=/nonexistent oc etcd rebuild --finish master-3 --kubeconfig rebuild/kubeconfig rebuild
       done
     within: 3m
 - run:
@@ -178,7 +183,7 @@ steps:
       kubectl get mhc master -n openshift-machine-api -o yaml | grep -q x-k8s.io/paused
     within: 2m
 - run:
-    command: [sh, -c, 'kubectl get secret kept -o jsonpath="{.data.state}" | base64 -d | grep -qx before && kubectl get secret late']
+    command: [sh, -c, 'kubectl get secret kept -o jsonpath="{.data.state}" | base64 -d | grep -qx before && kubectl get secret late -n shop']
     within: 1m
 - delete: {machine: master-0}
 - delete: {machine: master-1}

@@ -1,4 +1,4 @@
-# The commands are those of docs/offsite.md. hack/s3-server.sh installs the S3 server and age.
+# The commands are those of docs/offsite.md. `make s3-server` installs the S3 server and age.
 name: restore-from-the-bucket
 about: One Secret switches on off-site copies; etcd's data and all backups are wiped on all three hosts, and the cluster comes back from the bucket.
 control-planes: 3
@@ -16,12 +16,9 @@ steps:
     - -ec
     - |
       tools=$$(dirname "$$(readlink "$$(command -v kubectl)")")/../s3/bin
-      test -x "$$tools/weed" || { echo "run hack/s3-server.sh first"; exit 1; }
+      test -x "$$tools/weed" || { echo "run make s3-server first"; exit 1; }
       cat >tools <<END
       PATH=$$tools:$$tools/../..:\$$PATH
-      oc() { if [[ \$$1 == etcd ]]; then oc-etcd "\$${@:2}"; else kubectl "\$$@"; fi; }
-      on() { nsenter -m -n -p -t "\$$(pgrep -f "[h]ostname-override=\$$1 ")" "\$${@:2}"; }
-      script() { on \$$1 /usr/local/bin/\$$2 "\$${@:3}"; }
       END
       mkdir -p s3
       echo '{"identities": [
@@ -92,12 +89,12 @@ steps:
       . ./tools
       rm -rf hosts/*/root/var/lib/etcd-auto-backup/*
       exec > >(tee -a log/restore.txt) 2>&1
-      script master-1 disable-etcd.sh
-      script master-2 disable-etcd.sh
-      on master-0 /etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member list-backups
-      if age-keygen | script master-0 cluster-restore.sh --identity - s3://etcd-backups; then exit 1; fi
-      script master-0 cluster-restore.sh --identity - --dry-run s3://etcd-backups <key.txt
-      script master-0 cluster-restore.sh --identity - s3://etcd-backups <key.txt
+      lab-ssh master-1 sudo /usr/local/bin/disable-etcd.sh
+      lab-ssh master-2 sudo /usr/local/bin/disable-etcd.sh
+      lab-ssh master-0 sudo /etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member list-backups
+      if age-keygen | lab-ssh master-0 sudo /usr/local/bin/cluster-restore.sh --identity - s3://etcd-backups; then exit 1; fi
+      lab-ssh master-0 sudo /usr/local/bin/cluster-restore.sh --identity - --dry-run s3://etcd-backups <key.txt
+      lab-ssh master-0 sudo /usr/local/bin/cluster-restore.sh --identity - s3://etcd-backups <key.txt
     within: 5m
 - run:
     command:
