@@ -3,6 +3,8 @@
 package etcd
 
 import (
+	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"net"
@@ -11,13 +13,16 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"time"
 
 	"go.etcd.io/bbolt"
 	"golang.org/x/sys/unix"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
 )
 
 // victim is a follower to which a fault is done.
@@ -210,6 +215,14 @@ func TestSlowRemediesForExits(t *testing.T) {
 			v.exits(nil, "--initial-cluster-state=existing")
 			return v.renew
 		}},
+		fault{"OutOfMemory", func(v victim) func() {
+			v.restart()
+			must(v, unix.Prlimit(v.h.process.PID(), unix.RLIMIT_DATA, &unix.Rlimit{Cur: 1, Max: 1}, nil))
+			v.c.do(v.T, "for i in $(seq 100); do head -c 1048576 /dev/zero | tr '\\0' x | "+
+				"ETCDCTL_ENDPOINTS="+v.other().url(clientPort)+" etcdctl put large; done")
+			v.awaitExit()
+			return v.restart
+		}},
 		fault{"MemberRemoved", func(v victim) func() {
 			v.remove()
 			v.awaitExit()
@@ -297,4 +310,25 @@ func TestSlowRemediesForSpace(t *testing.T) {
 				v.c.do(v.T, "etcdctl compact --physical --command-timeout=1m $(etcdctl get / -w fields | grep -m1 Revision | tr -dc 0-9)")
 			}
 		}})
+}
+
+func TestSlowRemediesForClients(t *testing.T) {
+	skipSlowRemedies(t)
+	t.Parallel()
+	followRemedies(t, startTalking(t), fault{"ClientCertificateRejected", func(v victim) func() {
+		stranger := etcdclienttest.WriteFiles(v, v.TempDir(), etcdclienttest.NewAuthority(v).Issue(v, "stranger"), v.c.authority)
+		config, err := stranger.Load()
+		must(v, err)
+		// Go would not offer a certificate of a CA that the server does not ask for.
+		config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &config.Certificates[0], nil }
+		ctx, stop := context.WithCancel(v.Context())
+		go wait.UntilWithContext(ctx, func(context.Context) {
+			if conn, err := tls.Dial("tcp", netip.AddrPortFrom(v.h.address, clientPort).String(), config); err == nil {
+				// With TLS 1.3 the refusal comes after the handshake.
+				_, _ = conn.Read(make([]byte, 1))
+				_ = conn.Close()
+			}
+		}, time.Second)
+		return stop
+	}})
 }

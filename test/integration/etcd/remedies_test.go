@@ -47,8 +47,8 @@ var ofLoad = regexp.MustCompile(`^(Slow.*|LateHeartbeats|FrequentElections|Leade
 // gather, each as its name and its text.
 func (c *cluster) diagnosed(t *testing.T, code string, more ...string) (first diagnosis.Finding) {
 	t.Helper()
-	// Lines in a log count as going on for two minutes.
-	c.poll(t, 2*time.Second, 2*time.Minute+patience, "the first finding is "+code, func(*etcdclient.Client) error {
+	// Lines in a log count as going on after up to three minutes, and then for two.
+	c.poll(t, 2*time.Second, 3*time.Minute+patience, "the first finding is "+code, func(*etcdclient.Client) error {
 		timeout := "15s"
 		for _, h := range c.hosts {
 			// etcdctl waits out its timeout for a member that does not listen.

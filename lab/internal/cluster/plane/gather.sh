@@ -5,6 +5,10 @@
 #   Takes NAME-01, NAME-02 and so on until COMMAND succeeds.
 # lab-gather expect PATTERN NAME...
 #   Fails unless "VERDICT CODE MEMBERS" of each gather's verdict and first finding matches PATTERN.
+# lab-gather follow CODE
+#   Fails unless the running cluster has a risk with that code. Runs the commands of its remedy as they are printed. Needs jq.
+# lab-gather healthy
+#   Fails unless explain finds the running cluster healthy.
 set -u
 gathers=log/gathers
 
@@ -97,7 +101,22 @@ expect() {
   return $status
 }
 
+follow() {
+  local remedy command
+  remedy=$(oc etcd explain -o json | jq -er --arg code "$1" 'first(.diagnosis.findings[] | select(.code == $code and .severity != "Info")).remedy') ||
+    { oc etcd explain; return 1; }
+  echo "$1: $remedy" >>log/remedies.txt
+  # shellcheck disable=SC2016 # The backticks are text.
+  while read -r command; do
+    # The lab's hosts have neither debug pods nor ssh, and no journal.
+    command=$(sed -E 's/^oc debug node\/(\S+) -- chroot \/host|^ssh core@(\S+)/lab-ssh \1\2/; s/journalctl /true /' <<<"$command")
+    bash -c "$command" </dev/null >>log/remedies.txt || return
+  done < <(grep -o '`[^`]*`' <<<"$remedy" | tr -d '`')
+}
+
+healthy() { oc etcd explain --exit-code; }
+
 case ${1:-} in
-take | during | expect) "$@" ;;
-*) sed -n '2,7s/^# //p' "$0" >&2 && exit 2 ;;
+take | during | expect | follow | healthy) "$@" ;;
+*) sed -n '2,11s/^# //p' "$0" >&2 && exit 2 ;;
 esac

@@ -861,3 +861,56 @@
   - function: pkg/host/backup.KeepJournal
     begin: return
   breaks: oc etcd backups
+- scenario: manual-take-over
+  rule: R8.2
+  about: a voter's node takes a revision at any time, like one that hosts none
+  changes: *all-at-once
+  breaks: a restart for a new revision leaves a quorum [I11 R8.2]
+- scenario: manual-upgrade
+  rule: R15.5
+  about: the version does not wait for etcd-member
+  changes:
+  - function: pkg/operator/installer.LackBuild
+    begin: return nil
+  breaks: expect condition RevisionControllerProgressing
+- scenario: manual-inspect
+  rule: R9.5
+  about: the ClusterOperator refers to a ControlPlaneMachineSet that does not exist
+  changes:
+  - function: pkg/operator.relatedMachines
+    begin: |
+      return true, []configv1.ObjectReference{{Group: "machine.openshift.io", Resource: "controlplanemachinesets", Namespace: "openshift-machine-api", Name: "cluster"}}
+  breaks: oc adm inspect
+- scenario: origin-no-rollout-without-quorum
+  rule: R13.4
+  about: a manifest is put back at once
+  changes:
+  - function: pkg/operator/installer.MissingPods.AddFacts
+    begin: return
+  breaks: "did not hold all the time: revision == 1"
+- scenario: origin-quorum-restore
+  rule: R8.2
+  about: a voter's node takes a revision at any time, like one that hosts none
+  changes: *all-at-once
+  breaks: a restart for a new revision leaves a quorum [I11 R8.2]
+- scenario: origin-restore-one-member
+  rule: R17.6
+  about: the restore of one member is taken for that of the cluster
+  changes:
+  - function: pkg/host/restore.restoring.rejoins
+    begin: return false
+  breaks: cluster-restore.sh
+- scenario: origin-restore-two-wiped-hosts
+  rule: R17.3
+  about: revisions go on from the last one that the restored API server knows
+  changes:
+  - function: pkg/operator/revisions.revision.skipNumbers
+    begin: return false, nil
+  breaks: wait until revision > 100
+- scenario: remedies
+  rule: R9.6
+  about: the operator reports no members and no links
+  changes:
+  - function: pkg/operator/members.New
+    begin: "return pass.Controller{Name: Name, Act: func(context.Context, *pass.Pass) pass.Result { return pass.Result{} }}"
+  breaks: lab-gather
