@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/netip"
+	"regexp"
 	"slices"
 	"time"
 
@@ -37,6 +38,8 @@ type cluster struct {
 	// listed says that the member list is known. Otherwise there is one member for each endpoint.
 	listed  bool
 	members []*member
+	// dialled names members without a member list. A dead host has no status and no log that would have its ID.
+	dialled map[uint64]string
 	// view is what the gate is asked about.
 	view *facts.View
 	// reported are the operator's links that nothing contradicts.
@@ -103,6 +106,7 @@ func newCluster(e Evidence, seen *observe.Observation) *cluster {
 		c.addMembers(seen.Etcd.Probes)
 	} else {
 		c.addEndpoints()
+		c.dialled = c.findDialled()
 	}
 	slices.SortStableFunc(c.members, func(a, b *member) int { return cmp.Compare(a.name, b.name) })
 	c.exits = c.findExits()
@@ -226,7 +230,24 @@ func (c *cluster) nameOf(id uint64) string {
 	if id == 0 {
 		return ""
 	}
-	return cmp.Or(c.logWithID(id), &Log{Member: "member " + hex(id)}).Member
+	return cmp.Or(c.logWithID(id), &Log{Member: cmp.Or(c.dialled[id], "member "+hex(id))}).Member
+}
+
+var dialsPeer = regexp.MustCompile(`dial tcp (\S+:2380)`)
+
+// findDialled names peers by the Nodes that have the addresses at which they were not reached.
+func (c *cluster) findDialled() map[uint64]string {
+	found := map[uint64]string{}
+	for _, l := range c.Logs {
+		for _, m := range l.newestFirst() {
+			if match := dialsPeer.FindStringSubmatch(m.Text); match != nil && found[m.Peer] == "" {
+				if nodes := c.nodesAt(host("https://" + match[1])); len(nodes) == 1 {
+					found[m.Peer] = nodes[0]
+				}
+			}
+		}
+	}
+	return found
 }
 
 func (c *cluster) fails(node string) bool {

@@ -242,6 +242,9 @@ func quorumLost(c *cluster) []Finding {
 	if leaderless > 0 {
 		f.Message += ", and " + count(leaderless, "member answers", "members answer") + " without a leader"
 	}
+	if away := slices.DeleteFunc(failing, func(m *member) bool { return c.notReady(m.node) == nil }); len(away) > 0 {
+		f.Message += "; NotReady: " + and(names(away))
+	}
 	return []Finding{f}
 }
 

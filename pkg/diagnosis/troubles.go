@@ -99,6 +99,8 @@ func (c *cluster) goesOn(t trouble, end time.Time, works bool) bool {
 		return false
 	case t.breaksLink() && t.Last.Sub(t.log.last(PeerActive, t.newest.Peer)) < probeTime:
 		return false
+	case !works && t.probesHaveStopped(end):
+		return false
 	case !works:
 		// A working member logs one failed connection, election or slow read now and then, but none of the other signs.
 		return t.Count >= 3 || t.code != "" && (t.Count == 2 || t.counts == ongoing && !among("NoLeader SlowReads", t.code))
@@ -106,6 +108,13 @@ func (c *cluster) goesOn(t trouble, end time.Time, works bool) bool {
 		return t.Count >= 3 && t.Last.Sub(t.since) >= probeTime
 	}
 	return t.minutes >= 3
+}
+
+// probesHaveStopped reports whether a log goes on without the failed probes that it had every five seconds. After a short
+// fault, etcd does not log that the peer is back.
+func (t trouble) probesHaveStopped(end time.Time) bool {
+	regular := t.Count > 1 && t.Last.Sub(t.since) <= time.Duration(t.Count)*10*time.Second
+	return regular && strings.Contains(t.newest.Text, "prober detected") && end.Sub(t.Last) > 30*time.Second
 }
 
 // ofLink reports whether a trouble is with the link itself, and not with a member that has a finding for being down.
