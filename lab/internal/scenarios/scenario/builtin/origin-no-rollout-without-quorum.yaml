@@ -20,7 +20,8 @@ steps:
     - -ec
     - |
       lab-ssh master-0 sudo mkdir -p /var/lib/etcd-backup
-      lab-ssh master-0 sudo mv /etc/kubernetes/manifests/etcd-pod.yaml /var/lib/etcd-backup
+      lab-ssh master-0 sudo cp /etc/kubernetes/manifests/etcd-pod.yaml /var/lib/etcd-backup
+- lose-manifest: {host: master-0}
 - run: {command: [kubectl, wait, -n, openshift-etcd, pod/etcd-master-0, --for=delete, --timeout=2m], within: 3m}
 - sleep: {for: 60s}
 - run: {command: [sh, -c, 'kubectl get pods -n openshift-etcd -l app=installer -o name >installers']}
