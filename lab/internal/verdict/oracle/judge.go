@@ -180,11 +180,14 @@ func (j *judge) newAPIServer(gap history.Gap) bool {
 // restartTime is how long the only member may be away when its pod is replaced.
 const restartTime = 30 * time.Second
 
+// sampleTime is how long a sample may wait for one member, so how much older than the sample another's answer may be.
+const sampleTime = 600 * time.Millisecond
+
 // dark: the scenario had switched off every control-plane host for some of that time, or the
 // only member restarts. Nothing can be seen then, and until etcd serves again.
 func (j *judge) dark(gap history.Gap) bool {
 	return j.Start.ControlPlanes == 1 && gap.Length() < restartTime || slices.ContainsFunc(j.Intervals, func(last history.Interval) bool {
-		at, off := max(gap.From, last.From), 0
+		at, off := max(gap.From-sampleTime, last.From), 0
 		for _, i := range j.Intervals {
 			if i.What == history.HostDown && i.From <= at && (i.To == 0 || at <= i.To) {
 				off++

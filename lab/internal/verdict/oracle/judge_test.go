@@ -776,6 +776,13 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 				w.Intervals = append(w.Intervals, history.Interval{From: 11 * second, To: 12 * second, What: history.HostDown, Subject: host})
 			}
 		}},
+		"all hosts were off and on again within the last sample that has an answer": {nil, func(w *world) {
+			w.change(11*second, 14*second, func(f *facts.Facts) { f.MembersProblem = "no" })
+			for _, host := range []string{"ma", "mb", "mc"} {
+				w.Intervals = append(w.Intervals,
+					history.Interval{From: 10*second + second/4, To: 10*second + second/2, What: history.HostDown, Subject: host})
+			}
+		}},
 		"nobody writes for most of the time, since the scenario has switched off all hosts": {[]stage{{60 * second, "a b c", "a b c", 2}}, func(w *world) {
 			w.Start.Gone, w.Start.MaxWriteGap = nil, 0
 			w.change(10*second, 50*second, func(f *facts.Facts) { f.MembersProblem, f.ObjectsProblem = "no", "no" })
