@@ -12,7 +12,7 @@ always:
   grace: 5s
 steps:
 - wait:
-    until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
+    until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1 and count(revisions, .current == 1) == 3
     within: 3m
 - run:
     command:
