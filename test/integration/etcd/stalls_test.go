@@ -20,7 +20,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 )
 
-// strain is a round of work, which leads to a finding if it is repeated with a fault.
+// strain is a round of work, which leads to a finding if it is repeated with a fault. Its sleeps are the length
+// and the pace of that fault, since etcd logs by real time; no result is waited for by sleeping.
 type strain struct {
 	victim
 	faulty bool
