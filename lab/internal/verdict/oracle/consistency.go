@@ -1,6 +1,7 @@
 package oracle
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -52,7 +53,7 @@ func (j *judge) load() {
 func (j *judge) linearizable(text string) {
 	model := register
 	if j.restored {
-		model.Init = func() any { return unread }
+		model.Init = func() any { return registerState{value: unread} }
 	}
 	result, checked, bad := checkLinearizable(model, j.Operations, j.Finals, checkTimeout)
 	switch result {
@@ -65,25 +66,50 @@ func (j *judge) linearizable(text string) {
 	}
 }
 
-// register is the model: a key holds what was last written.
 type registerInput struct {
 	write bool
 	value string
+	// revision is what etcd gave an acknowledged write.
+	revision int64
+	// turn is the place of a write among those that have one, from 1 on.
+	turn int
+}
+
+type registerState struct {
+	value string
+	turn  int
 }
 
 // unread is what a key holds that has a value which nobody knows before it is read.
 const unread = "\x00"
 
+// register is the model: a key holds what was last written.
 var register = porcupine.Model{
-	Init: func() any { return "" },
+	Init: func() any { return registerState{} },
 	Step: func(state, input, output any) (bool, any) {
-		in := input.(registerInput)
+		was, in := state.(registerState), input.(registerInput)
 		if in.write {
-			return true, in.value
+			return in.turn == 0 || in.turn == was.turn+1, registerState{in.value, max(was.turn, in.turn)}
 		}
-		return output.(string) == state.(string) || state == unread, output
+		return output == was.value || was.value == unread, registerState{output.(string), was.turn}
 	},
-	Equal: func(a, b any) bool { return a.(string) == b.(string) },
+}
+
+// inTurn returns the operations with the writes bound to the order of their revisions.
+// That leaves fewer orders, so one that explains these explains the originals.
+func inTurn(operations []porcupine.Operation) []porcupine.Operation {
+	bound := slices.SortedStableFunc(slices.Values(operations), func(a, b porcupine.Operation) int {
+		return cmp.Compare(a.Input.(registerInput).revision, b.Input.(registerInput).revision)
+	})
+	turn := 0
+	for i := range bound {
+		if in := bound[i].Input.(registerInput); in.revision > 0 {
+			turn++
+			in.turn = turn
+			bound[i].Input = in
+		}
+	}
+	return bound
 }
 
 // checkLinearizable looks at each key by itself, which decides about all. A write
@@ -107,7 +133,7 @@ func checkLinearizable(register porcupine.Model, operations []history.Operation,
 		entry := porcupine.Operation{ClientId: o.Client, Call: int64(o.Call), Return: int64(o.Return), Output: o.Value}
 		switch {
 		case o.Kind == history.Put && (acknowledged || read[o.Key+"\x00"+o.Value]):
-			entry.Input = registerInput{write: true, value: o.Value}
+			entry.Input = registerInput{write: true, value: o.Value, revision: o.Revision}
 			if !acknowledged {
 				entry.Return = math.MaxInt64
 			}
@@ -127,7 +153,11 @@ func checkLinearizable(register porcupine.Model, operations []history.Operation,
 		if left <= 0 {
 			return porcupine.Unknown, checked, key
 		}
-		if result := porcupine.CheckOperationsTimeout(register, perKey[key], left); result != porcupine.Ok {
+		// Dozens of writes at once have too many orders to try, so etcd's own comes first.
+		if porcupine.CheckOperationsTimeout(register, inTurn(perKey[key]), left/2) == porcupine.Ok {
+			continue
+		}
+		if result := porcupine.CheckOperationsTimeout(register, perKey[key], left/2); result != porcupine.Ok {
 			return result, checked, key
 		}
 	}
