@@ -20,14 +20,14 @@ steps:
         curl -skf "https://$$address:9980/backup" | tee /dev/stderr | grep -q '"reason":"BackupsCurrent"' || exit 1
       done
     within: 2m
-# The directory has nothing but backups. No container that answers the network sees them, or can change a binary of the host.
+# The directory has only backups and the journal. No container that answers the network sees them, or can change a binary of the host.
 - run:
     command:
     - bash
     - -ec
     - |
       root=hosts/master-0/root
-      test -z "$$(ls $$root/var/lib/etcd-auto-backup | grep -v ^20)"
+      test -z "$$(ls $$root/var/lib/etcd-auto-backup | grep -v -e ^20 -e ^journal$$)"
       test -x $$root/etc/kubernetes/static-pod-resources/etcd-host/bin/etcdutl
       for container in etcd etcd-readyz etcd-metrics; do
         kubectl exec -n openshift-etcd etcd-master-0 -c $$container -- sh -ec '
