@@ -108,7 +108,14 @@ func (p *Plane) scaleOperator(ctx context.Context, runs bool) error {
 // asked about the pod without the volume, and then relaxed.
 func (p *Plane) addRecord(ctx context.Context, pod *corev1.PodSpec) error {
 	plain := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: operatorDeployment}, Spec: *pod}
-	if _, err := p.client.CoreV1().Pods(operatorNamespace).Create(ctx, plain, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}}); err != nil {
+	// The API server takes up a new admission policy after a second. A pod from before that would never start.
+	var refusal error
+	err := p.wait(ctx, func(ctx context.Context) (bool, string) {
+		var admitted *corev1.Pod
+		admitted, refusal = p.client.CoreV1().Pods(operatorNamespace).Create(ctx, plain, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
+		return refusal != nil || admitted.Spec.HostUsers == nil, "policy no-user-namespaces is not in force"
+	})
+	if err := errors.Join(refusal, err); err != nil {
 		return fmt.Errorf("the operator's pod is not admitted: %w", err)
 	}
 	relaxed := []byte(`{"metadata":{"labels":{"pod-security.kubernetes.io/enforce":"privileged","pod-security.kubernetes.io/warn":"privileged"}}}`)
