@@ -1039,7 +1039,7 @@ func TestTheVerdictCountsWhatTheOperatorWrote(t *testing.T) {
 	}
 }
 
-func TestARemovalAndAnAdditionMayFallBetweenTwoSamples(t *testing.T) {
+func TestTwoChangesMayFallBetweenTwoSamples(t *testing.T) {
 	learner := role("d", true)
 	for _, c := range []struct {
 		before, list, after []string
@@ -1049,6 +1049,11 @@ func TestARemovalAndAnAdditionMayFallBetweenTwoSamples(t *testing.T) {
 		{[]string{"a", "b", "c"}, []string{"a", "b"}, []string{"a", "b", "c"}, false},
 		{[]string{"a", "b", learner}, []string{"a", "b"}, []string{"a", "b", "d"}, false},
 		{[]string{"a", "b", "c"}, []string{"a", "z"}, []string{"a", "b", learner}, false},
+		{[]string{"a", role("b", true)}, []string{"a", "b"}, []string{"a", "b", learner}, true},
+		{[]string{"a", "b", learner}, []string{"a", "b", "d"}, []string{"a", "d"}, true},
+		{[]string{"a", "b"}, []string{"a", role("b", true)}, []string{"a", role("b", true), learner}, false},
+		{[]string{"a", "b"}, []string{"a", "b", learner}, []string{"a", "b"}, false},
+		{[]string{"a", "b"}, []string{"a"}, []string{"a", "d"}, false},
 	} {
 		if onTheWay(c.before, c.list, c.after) != c.want {
 			t.Errorf("%v between %v and %v: want %t", c.list, c.before, c.after, c.want)

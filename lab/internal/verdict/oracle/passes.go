@@ -432,18 +432,30 @@ const (
 	seenAfter  = 8 * time.Second
 )
 
-// onTheWay reports whether a list is what remains when one member has left, and before another joins. Both can happen
-// between two samples.
+// onTheWay reports whether a list is what stands between two changes to different members. Both can happen between two
+// samples.
 func onTheWay(before, list, after []string) bool {
-	more := func(all []string) (id string) {
-		rest := slices.DeleteFunc(slices.Clone(all), func(m string) bool { return slices.Contains(list, m) })
-		if len(all) == len(list)+1 && len(rest) == 1 {
-			id, _, _ = strings.Cut(rest[0], " ")
-		}
+	first, second := changedMember(before, list), changedMember(list, after)
+	return first != "" && second != "" && first != second
+}
+
+// changedMember returns the member that left, joined as a learner or was promoted, if that is all that differs.
+func changedMember(from, to []string) string {
+	only := func(in, notIn []string) []string {
+		return slices.DeleteFunc(slices.Clone(in), func(m string) bool { return slices.Contains(notIn, m) })
+	}
+	gone, come := only(from, to), only(to, from)
+	differs := slices.Concat(gone, come)
+	if len(differs) == 0 {
+		return ""
+	}
+	id, _, _ := strings.Cut(differs[0], " ")
+	learner, voter := role(id, true), role(id, false)
+	if len(gone) == 1 && len(come) == 0 || len(gone) == 0 && slices.Equal(come, []string{learner}) ||
+		slices.Equal(gone, []string{learner}) && slices.Equal(come, []string{voter}) {
 		return id
 	}
-	left, joined := more(before), more(after)
-	return left != "" && joined != "" && left != joined
+	return ""
 }
 
 // sawOtherwise compares what a pass saw with what was recorded around it.
