@@ -34,7 +34,7 @@ func Judge(recording history.Recording) Verdict {
 	recording, restored := sinceRestore(recording)
 	j := &judge{Recording: recording, restored: restored, samples: map[bool][]facts.Facts{}}
 	j.oneCluster(all)
-	j.late, j.outages = j.findLate(), j.findOutages()
+	j.late, j.outages = j.findLate(), j.findOutages(all)
 	j.recorded()
 	j.played()
 	j.load()

@@ -14,13 +14,14 @@ const longestBackoff = 2 * time.Minute
 type outage struct{ from, to time.Duration }
 
 // findOutages returns the times without quorum. Each is extended by the API server's backoff, which grows with its length.
-func (j *judge) findOutages() []outage {
+// It takes all samples: the backoff outlasts a restore.
+func (j *judge) findOutages(all []facts.Facts) []outage {
 	if j.Start.PrivateEtcd {
 		return nil
 	}
 	var found []outage
 	down := false
-	for _, f := range j.Facts {
+	for _, f := range all {
 		voters, healthy := f.Voters()
 		wasDown := down
 		if down = f.MembersProblem != "" || healthy < facts.Quorum(voters); !down {

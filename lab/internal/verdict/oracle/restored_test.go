@@ -67,6 +67,26 @@ func TestTheAPIServerFillsItsCachesAfterARestore(t *testing.T) {
 	}
 }
 
+func TestTheAPIServersBackoffOutlastsARestore(t *testing.T) {
+	for name, test := range map[string]struct {
+		down, stale time.Duration
+		want        Result
+	}{
+		"the old budget stands until it connects": {60 * second, 50 * second, Holds},
+		"a budget that stands longer is wrong":    {60 * second, 110 * second, Broken},
+		"a short outage excuses little":           {4 * second, 50 * second, Broken},
+	} {
+		back := 10*second + test.down
+		w := play([]stage{{10 * second, "a b c", "a b c", 2}, {200 * second, "a", "a b c", 2}})
+		w.Steps = append(w.Steps, history.Step{Name: "run on master-0 etcd-member restore /backup", From: 10 * second, To: 14 * second})
+		w.change(10*second, back, func(f *facts.Facts) { f.MembersProblem = "no" })
+		w.change(10*second, back+test.stale, func(f *facts.Facts) { f.Budget.DisruptionsAllowed = 1 })
+		if c := Judge(w.Recording).Claim("the budget never allows an eviction that quorum cannot bear"); c.Result != test.want {
+			t.Errorf("%s: %s", name, c)
+		}
+	}
+}
+
 func TestNoObjectIsMissedWithoutQuorum(t *testing.T) {
 	for name, test := range map[string]struct {
 		down []string
