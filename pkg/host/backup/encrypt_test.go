@@ -89,6 +89,18 @@ func TestFIPSModeRefusesAnEncryptedBackupAndMakesNoPlainOneInstead(t *testing.T)
 	}
 }
 
+// Making room can delete old backups, and no new one would take their place.
+func TestFIPSModeRefusesAnEncryptedScheduleBeforeItAsksForRoom(t *testing.T) {
+	if !fipstest.Enter(t) {
+		return
+	}
+	h := newHost(t)
+	h.from.database, h.EncryptFor = 1<<58, []age.Recipient{newKey(t).Recipient()}
+	if _, err := h.takeForSchedule(t.Context(), h.from, h.folder, 15, 0); err == nil || !strings.Contains(err.Error(), "FIPS mode") {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestAnEncryptedBackupOfAScheduleMakesRoomForTheNext(t *testing.T) {
 	h := newHost(t)
 	h.EncryptFor = []age.Recipient{newKey(t).Recipient()}
