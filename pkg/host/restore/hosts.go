@@ -218,6 +218,26 @@ func accepts(ctx context.Context, address string, port int) bool {
 	return err == nil && conn.Close() == nil
 }
 
+// awaitPods waits for the etcd pods that may be on their way out, and reports whether it has waited.
+func (r *restoring) awaitPods(ctx context.Context, s decide.Situation) bool {
+	// OpenShift's recovery test deletes this host's data and the other manifests, and restores before a kubelet has noticed.
+	stopping := r.empty && !r.own && !s.Quorum.Holds() && slices.ContainsFunc(s.Others, func(h decide.Host) bool { return mayRun(h.Runs, h.Answers) })
+	if stopping {
+		fmt.Fprintf(r.Out, "Other hosts have an etcd pod. Waiting up to %s in case it is being stopped...\n", podRestart)
+		addresses, _ := r.otherAddresses()
+		for began := r.Now(); len(addresses) > 0 && r.Now().Sub(began).Abs() < podRestart && ctx.Err() == nil; time.Sleep(pause) {
+			addresses = slices.DeleteFunc(addresses, func(address string) bool {
+				etcd, pod, _ := r.runs(ctx, address)
+				return !mayRun(etcd, pod)
+			})
+		}
+	}
+	return r.awaitGonePods(ctx) || stopping
+}
+
+// mayRun reports whether a host has a pod in which etcd runs or can start.
+func mayRun(etcd facts.Fact, pod bool) bool { return etcd == facts.True || pod && etcd != facts.False }
+
 // awaitGonePods watches the hosts whose etcd pod is gone for podRestart, and reports whether there were any.
 func (r *restoring) awaitGonePods(ctx context.Context) bool {
 	var gone []string

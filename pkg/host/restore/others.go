@@ -78,7 +78,7 @@ func (r *restoring) list(ctx context.Context) *etcdclient.MemberList {
 // ask refuses early what will not be possible.
 func (r *restoring) ask(ctx context.Context) error {
 	s, _, err := r.situation(ctx)
-	if err == nil && r.awaitGonePods(ctx) {
+	if err == nil && r.awaitPods(ctx, s) {
 		s, _, err = r.situation(ctx)
 	}
 	if err != nil {
@@ -123,7 +123,7 @@ func (r *restoring) noteLatest(s decide.Situation) {
 func (r *restoring) takeVotes(ctx context.Context) error {
 	const attempts = 20
 	var gone []etcdclient.Member
-	refused := 0
+	refused, awaited := 0, false
 	for {
 		s, list, err := r.situation(ctx)
 		if err != nil {
@@ -135,7 +135,12 @@ func (r *restoring) takeVotes(ctx context.Context) error {
 		d := decide.Decide(s)
 		switch d.Step {
 		case decide.Refuse:
-			return refusal(d.Why)
+			// The old cluster may have served until a moment ago.
+			if awaited || list != nil || !r.awaitPods(ctx, s) {
+				return refusal(d.Why)
+			}
+			awaited = true
+			continue
 		case decide.Restore:
 			r.noteLatest(s)
 			r.hear(ctx, gone)
