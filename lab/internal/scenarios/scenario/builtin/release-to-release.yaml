@@ -3,7 +3,7 @@ about: The last release installs a cluster and takes a backup. The present build
 control-planes: 3
 operator-pod: true
 bootstrap: true
-release: 7cec858d
+release: c3cae7c9
 load: {clients: 6, writes: 200}
 min-voters: 1
 deadline: 30m
@@ -26,7 +26,7 @@ steps:
         cmp "$$host/root/etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member" "$$(dirname "$$(readlink bin/etcdctl)")/$$1" || exit
       done
       END
-      bash hosts-have release-7cec858d/etcd-member
+      bash hosts-have release-c3cae7c9/etcd-member
 - assert: {name: one member is away at a time in the upgrade, that: healthyVoters >= 2}
 - operator: {do: stop}
 - run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
@@ -46,7 +46,7 @@ steps:
 - run:
     command: [sh, -c, 'kubectl get configmaps > restored && grep before-the-backup restored && ! grep after-the-backup restored']
 # The backup has the Deployment of the last release, so the restore has undone the upgrade.
-- run: {command: [bash, hosts-have, release-7cec858d/etcd-member], within: 6m}
+- run: {command: [bash, hosts-have, release-c3cae7c9/etcd-member], within: 6m}
 - assert: {name: one member is away at a time after the restore, that: healthyVoters >= 2}
 - operator: {do: stop}
 - run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
@@ -65,7 +65,7 @@ steps:
 - run:
     command: [sh, -c, 'test "$$(kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision})" -gt "$$(cat revision)"']
     within: 2m
-- run: {command: [bash, hosts-have, release-7cec858d/etcd-member], within: 6m}
+- run: {command: [bash, hosts-have, release-c3cae7c9/etcd-member], within: 6m}
 - sleep: {for: 10s}
 - wait:
     until: healthyVoters == 3 and all(revisions, .current == revision and .target == 0) and operator("Progressing").status == "False"
