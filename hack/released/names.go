@@ -19,8 +19,8 @@ type api map[string]*types.Package
 
 func isInternal(path string) bool { return strings.Contains(path+"/", "/internal/") }
 
-func loadAPI(tree string) (api, error) {
-	loaded, err := packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedTypes, Dir: tree}, "./pkg/...")
+func loadAPI(tree string, mode packages.LoadMode) (api, error) {
+	loaded, err := packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedTypes | mode, Dir: tree}, "./pkg/...")
 	if err != nil {
 		return nil, err
 	}
@@ -41,11 +41,12 @@ func loadAPI(tree string) (api, error) {
 
 // brokenNames returns what apidiff finds incompatible between pkg of a release and pkg of a tree.
 func brokenNames(release, tree string) (broken []string, err error) {
-	old, err := loadAPI(release)
+	// The release may have other dependencies. Checking their types is much faster than compiling them.
+	old, err := loadAPI(release, packages.NeedImports|packages.NeedDeps)
 	if err != nil {
 		return nil, err
 	}
-	now, err := loadAPI(tree)
+	now, err := loadAPI(tree, 0)
 	if err != nil {
 		return nil, err
 	}
