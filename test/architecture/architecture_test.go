@@ -91,6 +91,16 @@ func TestViolations(t *testing.T) {
 			p:    Package{Path: "pkg/operator/internal/size"},
 			want: []string{"pkg/operator/internal/size is in a nested internal directory"},
 		},
+		"pkg/internal may be used": {
+			p: Package{Path: "pkg/internal/observe/servers", Imports: []string{ourPath("pkg/decide/facts"), ourPath("pkg/internal/names")}},
+		},
+		"pkg/internal has the rules of pkg": {
+			p: Package{Path: "pkg/internal/host/probe", Imports: []string{"k8s.io/api/core/v1", ourPath("pkg/internal/operator/size")}},
+			want: []string{
+				"pkg/internal/host/probe imports " + ourPath("pkg/internal/operator/size") + ": controllers are known only",
+				"pkg/internal/host/probe imports k8s.io/api/core/v1: what runs on hosts",
+			},
+		},
 		"a new core must be listed": {
 			p:    Package{Path: "pkg/decide/other"},
 			want: []string{"pkg/decide/other is not listed"},

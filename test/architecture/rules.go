@@ -69,7 +69,7 @@ var rules = []Rule{
 		}),
 	},
 	{
-		Name: "there is one internal directory",
+		Name: "the only internal directories are internal and pkg/internal",
 		Why:  "a decision or a controller is found beside its siblings, and the rules see it there",
 		Applies: func(p string) bool {
 			return under(p, product...) && slices.Contains(strings.Split(p, "/")[1:], "internal")
@@ -227,10 +227,11 @@ func Violations(rules []Rule, packages []Package) []string {
 	var found []string
 	for _, rule := range rules {
 		for _, p := range packages {
-			if !rule.Applies(p.Path) {
+			placed := p
+			if placed.Path = place(p.Path); !rule.Applies(placed.Path) {
 				continue
 			}
-			for _, fault := range rule.Faults(p) {
+			for _, fault := range rule.Faults(placed) {
 				found = append(found, fmt.Sprintf("%s %s: %s (%s)", p.Path, fault, rule.Name, rule.Why))
 			}
 		}
@@ -293,14 +294,22 @@ func under(p string, roots ...string) bool {
 	})
 }
 
-// ours returns an import path relative to our module, or "" if it belongs to
+// ours returns the place of an import path in our module, or "" if it belongs to
 // another one.
 func ours(imported string) string {
 	rel, ok := strings.CutPrefix(imported, module+"/")
 	if !ok {
 		return ""
 	}
-	return rel
+	return place(rel)
+}
+
+// place gives a package in pkg/internal the rules that it would have in pkg. It is there only so that no release freezes its names.
+func place(p string) string {
+	if rest, hidden := strings.CutPrefix(p, "pkg/internal/"); hidden {
+		return "pkg/" + rest
+	}
+	return p
 }
 
 // controller returns the folder of the controller that the package at p
