@@ -7,8 +7,8 @@ SHELL := bash
 
 include hack/go.mk
 
-# The version of etcd for `make test-next-etcd`.
-NEXT_ETCD ?= v3.7.4
+# The versions of etcd for `make test-next-etcd`. All other tests run the one that OpenShift ships.
+NEXT_ETCD ?= v3.6.18 v3.7.5
 # Time spent on each fuzz target by `make test-fuzz`.
 FUZZTIME ?= 60s
 # The model keeps every state that it has seen; without a limit the collector
@@ -141,9 +141,12 @@ test-fips: ## Build everything for FIPS mode, check the binaries, and install, r
 	bin/etcdlab run install replace-one rotate-signer restore
 
 .PHONY: test-next-etcd
-test-next-etcd: lab-parts ## Run the tests with real etcd processes against version NEXT_ETCD
-	bin/etcdlab build --etcd-version $(NEXT_ETCD)
-	TEST_ETCD_DIR=etcd-$(NEXT_ETCD) $(GO) test -tags integration -count=1 -parallel 4 -timeout 30m ./test/integration/etcd
+test-next-etcd: build lab-parts ## Run the tests with real etcd processes, and a replacement, on each version in NEXT_ETCD
+	for version in $(NEXT_ETCD); do \
+		bin/etcdlab build --etcd-version $$version; \
+		TEST_ETCD_DIR=etcd-$$version $(GO) test -tags integration -count=1 -parallel 4 -timeout 30m ./test/integration/etcd; \
+		bin/etcdlab run --brief --etcd-version $$version replace-one; \
+	done
 
 # The build only fills the cache, faster than `go test` would.
 .PHONY: test-race

@@ -331,6 +331,17 @@ func labFor(ctx context.Context, s *scenario.Scenario, lab session.Options) (_ s
 			return lab, fmt.Errorf("next-etcd: %w", err)
 		}
 	}
+	if s.NextEtcd != "" && !strings.HasPrefix(s.NextEtcd, "v3.6.") && lab.Etcd == "" {
+		// The default etcd is too old for the step to 3.7 (R15.7).
+		if lab.Etcd, err = parts.BuildEtcd(ctx, lab.Programs, parts.NewestEtcd, os.Stderr); err != nil {
+			return lab, fmt.Errorf("next-etcd: %w", err)
+		}
+	}
+	if s.CRDs != "" {
+		if lab.API, err = parts.ProvideAPI(ctx, lab.Programs, s.CRDs); err != nil {
+			return lab, fmt.Errorf("crds: %w", err)
+		}
+	}
 	if s.Release != "" {
 		if lab.Release, err = parts.BuildRelease(ctx, lab.Programs, s.Release, os.Stderr); err != nil {
 			return lab, fmt.Errorf("release: %w", err)
@@ -344,7 +355,7 @@ func labFor(ctx context.Context, s *scenario.Scenario, lab session.Options) (_ s
 	lab.ClusterAPI, lab.OperatorPod, lab.APIServerPods = s.ClusterAPI, s.OperatorPod, s.APIServerPods
 	lab.EncryptionControllers = s.EncryptionControllers
 	lab.OperatorOn, lab.ShortLease, lab.DefaultNodeMonitor = s.OperatorOn, s.ShortLease, s.DefaultNodeMonitor
-	lab.MachineSet, lab.APIServerOperator, lab.CertificatesLive = s.MachineSet, s.APIServerOperator, time.Duration(s.CertificatesLive)
+	lab.MachineSet, lab.CertificatesLive = s.MachineSet, time.Duration(s.CertificatesLive)
 	lab.Bootstrap, lab.Delayed, lab.FormerOperator = s.Bootstrap, s.Delayed, s.FormerOperator
 	return lab, nil
 }

@@ -42,8 +42,6 @@ starts build only what has changed.`,
 				if err := findOperator(&options); err != nil {
 					return err
 				}
-				// A rotation of the CA waits for the API servers.
-				options.APIServerOperator = true
 			}
 			if err := checkEtcd(etcd); err != nil {
 				return err
@@ -66,7 +64,7 @@ starts build only what has changed.`,
 	return command
 }
 
-const etcdVersionHelp = "version of etcd, such as v3.6.4, which is built from the Go module proxy and kept; v3.6.5+27s has the request timeout of OpenShift's build (default: that of the parts)"
+const etcdVersionHelp = "version of etcd, such as v3.6.4, which is built from the Go module proxy and kept; +27s adds the request timeout of OpenShift's build (default: " + parts.DefaultEtcd + ")"
 
 // checkEtcd checks the form of a version, if one is given.
 func checkEtcd(version string) error {

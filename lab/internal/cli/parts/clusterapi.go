@@ -9,7 +9,7 @@ import (
 // clusterAPI are the parts of labs with Cluster API.
 var clusterAPI = []part{
 	{name: "labclusterapi", program: "github.com/openshift/cluster-etcd-operator/lab/cmd/clusterapi", sources: []string{"lab/cmd/clusterapi"}},
-	{name: "clusterapi-crds", collect: collectClusterAPICRDs},
+	{name: "clusterapi-crds", collect: collectClusterAPICRDs, version: apiVersions[DefaultAPI]},
 }
 
 // BuildClusterAPI brings Cluster API's Machine controller and CRDs up to date.
@@ -19,11 +19,11 @@ func BuildClusterAPI(ctx context.Context, repository string, progress io.Writer)
 
 // collectClusterAPICRDs takes those that the Machine controller watches, and the Machine API's with authoritativeAPI.
 func collectClusterAPICRDs(ctx context.Context, repository, target string) error {
-	api, err := findAPI(ctx, repository)
+	api, err := findModule(ctx, filepath.Join(repository, "lab"), apiModule, apiVersions[DefaultAPI])
 	if err != nil {
 		return err
 	}
-	module, err := findModule(ctx, filepath.Join(repository, "lab", "cmd", "clusterapi"), "sigs.k8s.io/cluster-api")
+	module, err := findModule(ctx, filepath.Join(repository, "lab", "cmd", "clusterapi"), "sigs.k8s.io/cluster-api", "")
 	if err != nil {
 		return err
 	}

@@ -2,11 +2,14 @@ package parts
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -21,72 +24,88 @@ var crds = map[string][]string{
 	"machine/v1beta1":   {"machines", "machinesets", "machinehealthchecks"},
 }
 
-// variants of a CRD file that a self-managed cluster with default features
-// gets, the best first.
-var variants = []string{"-Default", "-SelfManagedHA", ""}
+// variants of a CRD file that a self-managed cluster with default features gets, the best first. The CRDs of backups are a
+// preview, which the lab always installs.
+var variants = []string{"-Default", "-SelfManagedHA", "", "-TechPreviewNoUpgrade"}
 
-func collectCRDs(ctx context.Context, repository, target string) error {
-	module, err := findAPI(ctx, repository)
+// DefaultAPI is the oldest release of OpenShift that the operator supports.
+const DefaultAPI = "4.21"
+
+const apiModule = "github.com/openshift/api"
+
+// apiVersions has the version of apiModule for each release. Empty is the one that the operator is built with.
+var apiVersions = map[string]string{
+	DefaultAPI: "v0.0.0-20251124235416-c11dd82e305c",
+	"4.22":     "v0.0.0-20260408160412-464776f95207",
+	"vendored": "",
+}
+
+// ProvideAPI collects the CRDs and feature gates of a release below the folder of parts, and returns their directory.
+func ProvideAPI(ctx context.Context, folder, release string) (string, error) {
+	version, known := apiVersions[release]
+	if !known {
+		return "", fmt.Errorf("no CRDs of %q; there are %s", release, strings.Join(slices.Sorted(maps.Keys(apiVersions)), ", "))
+	}
+	repository, err := Repository()
+	if err != nil {
+		return "", err
+	}
+	target := filepath.Join(folder, "api-"+release)
+	return target, collectAPI(ctx, repository, version, target)
+}
+
+func collectDefaultAPI(ctx context.Context, repository, target string) error {
+	return collectAPI(ctx, repository, apiVersions[DefaultAPI], filepath.Dir(target))
+}
+
+// collectAPI fills the directories crds, featuregates and techpreview. The last has the etcd resource with the quota.
+func collectAPI(ctx context.Context, repository, version, target string) error {
+	module, err := findModule(ctx, filepath.Join(repository, "lab"), apiModule, version)
 	if err != nil {
 		return err
 	}
 	var files []string
 	for folder, resources := range crds {
 		for _, resource := range resources {
-			file, err := findCRD(filepath.Join(module, folder, "zz_generated.crd-manifests"), resource)
+			file, err := findCRD(filepath.Join(module, folder, "zz_generated.crd-manifests"), resource, variants...)
 			if err != nil {
 				return err
 			}
 			files = append(files, file)
 		}
 	}
-	return copyAll(files, target)
-}
-
-// collectTechPreview takes the CRD of the etcd resource that has the quota.
-func collectTechPreview(ctx context.Context, repository, target string) error {
-	module, err := findAPI(ctx, repository)
+	preview, err := findCRD(filepath.Join(module, "operator/v1/zz_generated.crd-manifests"), "etcds", "-TechPreviewNoUpgrade", "")
 	if err != nil {
 		return err
 	}
-	file, err := findCRD(filepath.Join(module, "operator/v1/zz_generated.crd-manifests"), "etcds-TechPreviewNoUpgrade")
-	if err != nil {
-		return err
-	}
-	return copyAll([]string{file}, target)
-}
-
-func findAPI(ctx context.Context, repository string) (string, error) {
-	return findModule(ctx, filepath.Join(repository, "lab"), "github.com/openshift/api")
-}
-
-// findModule returns the directory of a module that the one in dir requires.
-func findModule(ctx context.Context, dir, module string) (string, error) {
-	command := exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Dir}}", module)
-	command.Dir = dir
-	output, err := command.Output()
-	if err != nil {
-		return "", fmt.Errorf("find the module %s: %w", module, err)
-	}
-	return strings.TrimSpace(string(output)), nil
-}
-
-func collectFeatureGates(ctx context.Context, repository, target string) error {
-	module, err := findAPI(ctx, repository)
-	if err != nil {
-		return err
-	}
-	files, err := filepath.Glob(filepath.Join(module, "payload-manifests", "featuregates", "*-SelfManagedHA-Default.yaml"))
+	gates, err := filepath.Glob(filepath.Join(module, "payload-manifests", "featuregates", "*-SelfManagedHA-Default.yaml"))
 	if err != nil {
 		return fmt.Errorf("look for the feature gates: %w", err)
 	}
-	if len(files) != 1 {
-		return fmt.Errorf("want one file of default feature gates, found %d", len(files))
+	if len(gates) != 1 {
+		return fmt.Errorf("want one file of default feature gates, found %d", len(gates))
 	}
-	return copyAll(files, target)
+	return errors.Join(copyAll(files, filepath.Join(target, "crds")), copyAll(gates, filepath.Join(target, "featuregates")),
+		copyAll([]string{preview}, filepath.Join(target, "techpreview")))
 }
 
-func findCRD(folder, resource string) (string, error) {
+// findModule downloads a module and returns its directory. Without a version, it is the one that the module in dir requires.
+func findModule(ctx context.Context, dir, module, version string) (string, error) {
+	if version != "" {
+		// Outside of any module, so that no go.sum changes.
+		dir, module = os.TempDir(), module+"@"+version
+	}
+	command := exec.CommandContext(ctx, "go", "mod", "download", "-json", module)
+	command.Dir = dir
+	output, failed := command.Output()
+	var found struct{ Dir, Error string }
+	if err := errors.Join(failed, json.Unmarshal(output, &found)); err != nil {
+		return "", fmt.Errorf("download the module %s: %w: %s", module, err, found.Error)
+	}
+	return found.Dir, nil
+}
+
+func findCRD(folder, resource string, variants ...string) (string, error) {
 	for _, variant := range variants {
 		matches, err := filepath.Glob(filepath.Join(folder, "*_"+resource+variant+".crd.yaml"))
 		if err != nil {

@@ -13,6 +13,13 @@ import (
 	"strings"
 )
 
+const (
+	// DefaultEtcd is what OpenShift 4.21 and 4.22 ship.
+	DefaultEtcd = "v3.6.5" + longTimeout
+	// NewestEtcd is the newest 3.6.
+	NewestEtcd = "v3.6.18"
+)
+
 // EtcdPrograms are what BuildEtcd builds.
 var EtcdPrograms = []string{"etcd", "etcdctl", "etcdutl"}
 
@@ -65,13 +72,23 @@ func BuildEtcd(ctx context.Context, folder, version string, progress io.Writer) 
 		return target, nil
 	}
 	fmt.Fprintf(progress, "building etcd %s\n", version)
+	return target, buildEtcd(ctx, version, target)
+}
+
+// collectEtcd builds the default etcd, and its tools beside it.
+func collectEtcd(ctx context.Context, _, target string) error {
+	return buildEtcd(ctx, DefaultEtcd, filepath.Dir(target))
+}
+
+// buildEtcd uses a module of its own, so that etcd gets the gRPC, bbolt and Raft of its release, and not the lab's.
+func buildEtcd(ctx context.Context, version, target string) error {
 	scratch, err := os.MkdirTemp("", "etcdlab-build-")
 	if err != nil {
-		return "", fmt.Errorf("build etcd %s: %w", version, err)
+		return fmt.Errorf("build etcd %s: %w", version, err)
 	}
 	defer os.RemoveAll(scratch)
 	if err := os.WriteFile(filepath.Join(scratch, "go.mod"), []byte("module lab\n"), 0o644); err != nil {
-		return "", fmt.Errorf("build etcd %s: %w", version, err)
+		return fmt.Errorf("build etcd %s: %w", version, err)
 	}
 	version, lengthen := strings.CutSuffix(version, longTimeout)
 	get := []string{"get"}
@@ -80,21 +97,21 @@ func BuildEtcd(ctx context.Context, folder, version string, progress io.Writer) 
 	}
 	if output, err := inModule(ctx, scratch, get...); err != nil {
 		if refusedByProxy.MatchString(output) {
-			return "", fmt.Errorf("%w: the Go module proxy does not have %s", ErrEtcdVersion, version)
+			return fmt.Errorf("%w: the Go module proxy does not have %s", ErrEtcdVersion, version)
 		}
-		return "", fmt.Errorf("get etcd %s: %w\n%s", version, err, output)
+		return fmt.Errorf("get etcd %s: %w\n%s", version, err, output)
 	}
 	if lengthen {
 		if err := lengthenTimeout(ctx, scratch); err != nil {
-			return "", fmt.Errorf("change the request timeout of etcd %s: %w", version, err)
+			return fmt.Errorf("change the request timeout of etcd %s: %w", version, err)
 		}
 	}
 	for _, name := range EtcdPrograms {
 		if output, err := inModule(ctx, scratch, "build", "-trimpath", "-ldflags", "-s -w", "-o", filepath.Join(scratch, "bin", name), etcdPackages[name]); err != nil {
-			return "", fmt.Errorf("build %s %s: %w\n%s", name, version, err, output)
+			return fmt.Errorf("build %s %s: %w\n%s", name, version, err, output)
 		}
 	}
-	return target, install(filepath.Join(scratch, "bin"), target)
+	return install(filepath.Join(scratch, "bin"), target)
 }
 
 // lengthenTimeout replaces the server's module with a changed copy: the timeout is no setting.
@@ -137,7 +154,7 @@ func built(folder string) bool {
 func inModule(ctx context.Context, dir string, arguments ...string) (output string, err error) {
 	command := exec.CommandContext(ctx, "go", arguments...)
 	command.Dir = dir
-	command.Env = append(os.Environ(), "GOFLAGS=-mod=mod", "GOWORK=off")
+	command.Env = append(os.Environ(), "GOFLAGS=-mod=mod", "GOWORK=off", "GOGC=off", "GOMEMLIMIT=2GiB")
 	text, err := command.CombinedOutput()
 	return string(text), err
 }

@@ -12,7 +12,6 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -25,8 +24,10 @@ type part struct {
 	name string
 	// program is the package that is built, as the go command takes it.
 	program string
-	// collect makes a folder of files.
+	// collect makes the part in another way, such as by copying files.
 	collect func(ctx context.Context, repository, target string) error
+	// version is that of the module which collect takes, if go.mod does not name it.
+	version string
 	// sources are the folders of this repository that the part is made from.
 	sources []string
 	// early says that collect needs no Go module, and runs while the programs are compiled.
@@ -37,15 +38,11 @@ type part struct {
 // with one set of versions, each package is compiled once.
 var all = []part{
 	{name: "labhost", program: "./cmd/labhost", sources: []string{"lab"}},
-	{name: "etcd", program: "go.etcd.io/etcd/server/v3"},
-	{name: "etcdctl", program: "go.etcd.io/etcd/etcdctl/v3"},
-	{name: "etcdutl", program: "go.etcd.io/etcd/etcdutl/v3"},
+	{name: "etcd", collect: collectEtcd, version: DefaultEtcd},
 	{name: "etcd-member", program: "github.com/openshift/cluster-etcd-operator/cmd/etcd-member", sources: []string{"cmd/etcd-member", "cmd/cli/version", "internal", "pkg"}},
 	{name: "kubernetes", program: "./cmd/kubernetes", sources: []string{"lab/cmd/kubernetes"}},
 	{name: "labmachines", program: "./cmd/labmachines", sources: []string{"lab/cmd/labmachines", "lab/internal/cluster/control", "lab/internal/cluster/provider", "lab/internal/cluster/twins"}},
-	{name: "crds", collect: collectCRDs},
-	{name: "techpreview", collect: collectTechPreview},
-	{name: "featuregates", collect: collectFeatureGates},
+	{name: "crds", collect: collectDefaultAPI, version: apiVersions[DefaultAPI]},
 	{name: "manifests", collect: collectManifests, sources: []string{"manifests"}},
 	{name: "image", collect: collectImage, sources: []string{"Dockerfile", "manifests", "bindata"}},
 	{name: "runtime", collect: collectRuntime, sources: []string{"lab/internal/host/images/base.go"}, early: true},
@@ -63,7 +60,7 @@ const tags = "kubernetes"
 const CompilerFlags = "-gcflags=k8s.io/...=-l -dwarf=false"
 
 // The kubelet parses its own version and refuses the default.
-const ldflags = "-s -w -X k8s.io/component-base/version.gitVersion=v1.36.3" +
+const ldflags = "-s -w -X k8s.io/component-base/version.gitVersion=v1.36.8" +
 	" -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=36"
 
 // versionVariable is VERSION_VARIABLE of hack/go.mk. Of the parts, only etcd-member has it.
@@ -234,7 +231,7 @@ func build(ctx context.Context, module, folder, release string, programs []part,
 		return fmt.Errorf("build %s: %w\n%s", strings.Join(names, ", "), err, strings.Join(output.problems, "\n"))
 	}
 	for _, p := range programs {
-		if err := os.Rename(filepath.Join(fresh, fileName(p.program)), filepath.Join(folder, p.name)); err != nil {
+		if err := os.Rename(filepath.Join(fresh, path.Base(p.program)), filepath.Join(folder, p.name)); err != nil {
 			return fmt.Errorf("build %s: %w", p.name, err)
 		}
 	}
@@ -242,18 +239,11 @@ func build(ctx context.Context, module, folder, release string, programs []part,
 	return nil
 }
 
-var majorVersion = regexp.MustCompile(`/v\d+$`)
-
-// fileName is how the go command calls the program of a package.
-func fileName(program string) string {
-	return path.Base(majorVersion.ReplaceAllString(program, ""))
-}
-
 // key changes whenever the part must be made again: with Go or its FIPS module, the versions
 // of the module, and the part's own sources.
 func (p part) key(repository, module, version string) (string, error) {
 	hash := sha256.New()
-	fmt.Fprintln(hash, version, runtime.GOARCH, p.name, p.program, tags, CompilerFlags, ldflags)
+	fmt.Fprintln(hash, version, runtime.GOARCH, p.name, p.program, p.version, tags, CompilerFlags, ldflags)
 	for _, file := range []string{"go.mod", "go.sum"} {
 		data, err := os.ReadFile(filepath.Join(repository, module, file))
 		if err != nil {

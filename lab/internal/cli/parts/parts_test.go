@@ -186,14 +186,6 @@ func TestTheLabSetsTheVersionAsMakeDoes(t *testing.T) {
 	}
 }
 
-func TestTheFileOfAProgram(t *testing.T) {
-	for program, want := range map[string]string{"./cmd/labhost": "labhost", "go.etcd.io/etcd/server/v3": "server", "./cmd/kubernetes": "kubernetes"} {
-		if got := fileName(program); got != want {
-			t.Errorf("%s: %s, want %s", program, got, want)
-		}
-	}
-}
-
 func TestTheRepositoryIsFoundFromBelow(t *testing.T) {
 	root := t.TempDir()
 	write(t, root, "lab/go.mod", "")

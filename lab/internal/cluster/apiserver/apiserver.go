@@ -77,7 +77,7 @@ func arguments(files Files, address netip.Addr, port int, services []string, fol
 		"--kubelet-certificate-authority=" + files.KubeAuthority(),
 		"--kubelet-preferred-address-types=InternalIP",
 		"--authorization-mode=Node,RBAC",
-		"--enable-admission-plugins=NodeRestriction",
+		"--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement,PodNodeSelector,PodTolerationRestriction",
 		"--service-account-issuer=https://kubernetes.default.svc",
 		"--service-account-key-file=" + files.TokenPublicKey(),
 		"--service-account-signing-key-file=" + files.TokenKey(),
@@ -97,13 +97,15 @@ var controllers = []string{
 	"serviceaccount-controller",
 	"root-ca-certificate-publisher-controller",
 	"clusterrole-aggregation-controller",
+	"deployment-controller",
+	"replicaset-controller",
 }
 
 // ControllerManagerArguments returns kube-controller-manager's. QuickNodeMonitor may be added.
-func ControllerManagerArguments(files Files, kubeconfig, folder string, deployments bool) []string {
+func ControllerManagerArguments(files Files, kubeconfig, folder string, services bool) []string {
 	controllers := controllers
-	if deployments {
-		controllers = slices.Concat(controllers, []string{"deployment-controller", "replicaset-controller", "endpointslice-controller"})
+	if services {
+		controllers = slices.Concat(controllers, []string{"endpointslice-controller"})
 	}
 	return []string{
 		"kube-controller-manager",

@@ -7,6 +7,7 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strconv"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
@@ -37,6 +38,15 @@ const (
 // RevisionDir is where a host has the files of a revision.
 func RevisionDir(revision int) string {
 	return resourcesDir + "/kube-apiserver-pod-" + strconv.Itoa(revision)
+}
+
+var revisionDir = regexp.MustCompile(resourcesDir + `/kube-apiserver-pod-\d+`)
+
+// InstalledDir returns the RevisionDir that the manifest on a host names; empty if there is none.
+func InstalledDir(root string) string {
+	// A host without a manifest has no revision.
+	manifest, _ := os.ReadFile(filepath.Join(root, Manifest))
+	return string(revisionDir.Find(manifest))
 }
 
 // Encryption is the format of an EncryptionConfiguration with one key, for the resources that OpenShift encrypts.
@@ -74,7 +84,24 @@ spec:
   - {name: audit-dir, hostPath: {path: ` + logDir + `}}
 `
 
-// Pod returns the manifest of a revision for the host with an address.
+// WaitingPod returns the manifest of a revision in a lab that has one API server, beside the hosts.
+func WaitingPod(revision int) []byte {
+	return fmt.Appendf(nil, `apiVersion: v1
+kind: Pod
+metadata:
+  name: kube-apiserver
+  namespace: openshift-kube-apiserver
+  labels: {apiserver: "true", revision: "%d"}
+spec:
+  hostNetwork: true
+  containers:
+  - {name: kube-apiserver, image: etcd, imagePullPolicy: IfNotPresent, command: [/bin/bash, -c, "trap 'exit 0' TERM; sleep infinity & wait"]}
+  volumes:
+  - {name: resource-dir, hostPath: {path: %s}}
+`, revision, RevisionDir(revision))
+}
+
+// Pod returns the manifest of a revision. address is that of the load balancer.
 func Pod(revision int, address netip.Addr, services []string) ([]byte, error) {
 	command, err := json.Marshal(append(arguments(NewFiles("/etc/kubernetes/static-pod-certs/secrets/"+CertsSecret), address, Port, services, logDir),
 		"--openshift-config="+resourcesDir+"/"+ConfigFile,

@@ -87,7 +87,7 @@ func (s server) ask(ctx context.Context, query string) ([]history.Series, error)
 
 // failedRules names those whose last evaluation failed. They would be silent.
 func (s server) failedRules(ctx context.Context) error {
-	rules, err := s.Rules(ctx)
+	rules, err := s.Rules(ctx, nil)
 	if err != nil {
 		return fmt.Errorf("ask Prometheus for its rules: %w", err)
 	}

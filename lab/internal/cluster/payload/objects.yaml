@@ -20,6 +20,29 @@ metadata:
   name: openshift-kube-apiserver
 ---
 apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: installer-sa
+  namespace: openshift-kube-apiserver
+---
+apiVersion: operator.openshift.io/v1
+kind: KubeAPIServer
+metadata:
+  name: cluster
+spec:
+  managementState: Managed
+---
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: openshift-apiserver
+---
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: openshift-oauth-apiserver
+---
+apiVersion: v1
 kind: Namespace
 metadata:
   name: openshift-monitoring

@@ -53,23 +53,23 @@ type Cluster struct {
 // Installer creates objects.
 type Installer struct {
 	client dynamic.Interface
-	// parts holds the folders crds, featuregates and manifests.
-	parts string
+	// parts holds the folder manifests, and api those with CRDs and feature gates.
+	parts, api string
 }
 
 // NewInstaller returns an Installer for the API server of config, which should
 // not limit the rate of requests.
-func NewInstaller(config *rest.Config, parts string) (*Installer, error) {
+func NewInstaller(config *rest.Config, parts, api string) (*Installer, error) {
 	client, err := dynamic.NewForConfig(config)
 	if err != nil {
 		return nil, fmt.Errorf("make client: %w", err)
 	}
-	return &Installer{client: client, parts: parts}, nil
+	return &Installer{client: client, parts: parts, api: api}, nil
 }
 
 // Install creates everything, and returns when the CRDs are served.
 func (i *Installer) Install(ctx context.Context, cluster Cluster) error {
-	definitions, err := ReadFolder(filepath.Join(i.parts, "crds"))
+	definitions, err := ReadFolder(filepath.Join(i.api, "crds"))
 	if err != nil {
 		return err
 	}
@@ -108,7 +108,7 @@ func (i *Installer) define(ctx context.Context, definitions []*unstructured.Unst
 
 // Redefine replaces CRDs with those in a directory of the parts.
 func (i *Installer) Redefine(ctx context.Context, directory string) error {
-	definitions, err := ReadFolder(filepath.Join(i.parts, directory))
+	definitions, err := ReadFolder(filepath.Join(i.api, directory))
 	for _, definition := range definitions {
 		_, failed := i.client.Resource(definitionResource).Apply(ctx, definition.GetName(), definition, metav1.ApplyOptions{FieldManager: "lab", Force: true})
 		err = errors.Join(err, failed)
@@ -139,7 +139,7 @@ func (i *Installer) instances(cluster Cluster) ([]*unstructured.Unstructured, er
 	if err != nil {
 		return nil, err
 	}
-	gates, err := ReadFolder(filepath.Join(i.parts, "featuregates"))
+	gates, err := ReadFolder(filepath.Join(i.api, "featuregates"))
 	if err != nil {
 		return nil, err
 	}
@@ -193,7 +193,7 @@ func rank(object *unstructured.Unstructured) int {
 	return 1
 }
 
-// grownUp are gates that this release no longer lists, since what they guarded is
+// grownUp are gates that later releases no longer list, since what they guarded is
 // always there, and that the ControlPlaneMachineSet operator still asks for.
 var grownUp = []any{map[string]any{"name": "CPMSMachineNamePrefix"}}
 

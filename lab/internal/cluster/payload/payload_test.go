@@ -27,7 +27,7 @@ func TestObjectsSayWhatTheClusterIs(t *testing.T) {
 	writeFile(t, filepath.Join(parts, "manifests", "etcd.yaml"), "apiVersion: v1\nkind: Namespace\nmetadata: {name: openshift-etcd}\n")
 	writeFile(t, filepath.Join(parts, "featuregates", "gates.yaml"),
 		`{"apiVersion": "config.openshift.io/v1", "kind": "FeatureGate", "metadata": {"name": "cluster"}, "status": {"featureGates": [{"version": "", "enabled": [{"name": "Own"}]}]}}`)
-	installer := &Installer{parts: parts}
+	installer := &Installer{parts: parts, api: parts}
 	objects, err := installer.instances(Cluster{Version: "5.0.0", Topology: "HighlyAvailable", ControlPlanes: 5, Arbiters: 1, Workers: 2, ServiceNetworks: []string{"fd02::/112", "172.30.0.0/16"}, MachineNetworks: []string{"fd00:199::/64", "10.199.0.0/24"}})
 	if err != nil {
 		t.Fatal(err)

@@ -5,110 +5,115 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
-	"reflect"
-	"slices"
 	"strconv"
 	"time"
 
+	operatorv1 "github.com/openshift/api/operator/v1"
 	"github.com/openshift/library-go/pkg/operator/configobserver"
 	etcdobserver "github.com/openshift/library-go/pkg/operator/configobserver/etcd"
 	"github.com/openshift/library-go/pkg/operator/events"
+	"github.com/openshift/library-go/pkg/operator/resource/resourceapply"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	corelisters "k8s.io/client-go/listers/core/v1"
 	"k8s.io/client-go/tools/cache"
 	"k8s.io/utils/clock"
 
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/aggregated"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/apiserver"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/installed"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hosts"
 )
 
-var apiServerResource = schema.GroupVersionResource{Group: "operator.openshift.io", Version: "v1", Resource: "kubeapiservers"}
-
 // settleTime is how long what a revision is made from has to stay the same. In real
 // clusters an install takes longer, and the next revision takes its place.
 const settleTime = 5 * time.Second
 
-const apiServerNamespace = "openshift-kube-apiserver"
-
 // apiServerInput is what a revision of the API server is made from. encryption is empty unless controllers have made it.
-type apiServerInput struct{ servers, authorities, certificate, key, encryption string }
+type apiServerInput struct{ config, authorities, certificate, key, encryption, redeployment string }
 
-// apiServerStatus is what is said of the API server on a node.
-type apiServerStatus struct {
-	NodeName        string `json:"nodeName"`
-	CurrentRevision int    `json:"currentRevision,omitempty"`
-	TargetRevision  int    `json:"targetRevision,omitempty"`
-}
-
-// apiServerReport is the status of the KubeAPIServer resource.
-type apiServerReport struct {
-	Latest int               `json:"latestAvailableRevision"`
-	Nodes  []apiServerStatus `json:"nodeStatuses"`
-}
-
-// playAPIServerOperator does what the API server's own operator does about etcd: what it
-// needs to reach the members becomes a revision, and the API server begins anew with it.
-// Where there is only one API server, each control-plane node is said to run its revision.
-func (p *Plane) playAPIServerOperator(ctx context.Context, nodes []corev1.Node) error {
-	input, err := p.readAPIServerInput(ctx)
+// startAPIServerOperators plays the operators of the three kinds of API server. In a cluster that was installed earlier, it
+// returns when each master runs all three.
+func (p *Plane) startAPIServerOperators(ctx context.Context) error {
+	if !p.options.Bootstrap {
+		if err := p.publishFirstAPIServers(ctx); err != nil {
+			return err
+		}
+	}
+	config, err := p.adminConfig()
 	if err != nil {
 		return err
 	}
+	if err := apiserver.StartInstaller(ctx, config, p.client, p.furnishAPIServer); err != nil {
+		return err
+	}
+	go keep(ctx, "the operators of API servers", keepInterval, p.playAPIServerOperators)
+	if p.options.Bootstrap {
+		return nil
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, apiDeadline, errors.New("the aggregated API servers did not start in time"))
+	defer cancel()
+	return p.wait(ctx, func(ctx context.Context) (bool, string) { return aggregated.RolledOut(ctx, p.client) })
+}
+
+// publishFirstAPIServers creates revision 1, and says that every master runs it.
+func (p *Plane) publishFirstAPIServers(ctx context.Context) error {
+	input, _, err := p.readAPIServerInput(ctx)
+	if err != nil {
+		return err
+	}
+	if err := p.reviseAPIServer(ctx, input); err != nil {
+		return err
+	}
+	p.apiFollowed = 1
+	// The API server refuses a revision for a node that has had no status.
+	for _, revision := range []int32{0, 1} {
+		var statuses []operatorv1.NodeStatus
+		for _, host := range p.masters() {
+			statuses = append(statuses, operatorv1.NodeStatus{NodeName: host.Name, CurrentRevision: revision})
+		}
+		if err := p.patchAPIServerStatus(ctx, "nodeStatuses", statuses); err != nil {
+			return err
+		}
+	}
+	if p.apiPods != nil {
+		return p.publishAPIServerSecrets(ctx)
+	}
+	return p.placeFirstAPIServers(input, "")
+}
+
+// playAPIServerOperators does what those operators do about etcd: what an API server needs to reach the members becomes a
+// new revision or template. library-go and Kubernetes roll them out.
+func (p *Plane) playAPIServerOperators(ctx context.Context) error {
+	var resource operatorv1.KubeAPIServer
+	if err := p.getTyped(ctx, apiserver.Resource, "cluster", &resource); err != nil {
+		return fmt.Errorf("read the status of API servers: %w", err)
+	}
+	input, servers, err := p.readAPIServerInput(ctx)
+	if err != nil {
+		return err
+	}
+	input.redeployment = resource.Spec.ForceRedeploymentReason
 	if input != p.apiSeen {
 		p.apiSeen, p.apiSeenSince = input, time.Now()
 	}
-	restored, err := p.noticeRestore(ctx)
-	if err != nil {
-		return err
-	}
-	if restored || input != p.apiInput && time.Since(p.apiSeenSince) > settleTime {
+	// After a restore, OpenShift's procedure forces a new revision, since the ConfigMaps of those that run are lost.
+	latest := len(p.apiRevisions)
+	if latest == 0 || int(resource.Status.LatestAvailableRevision) < latest ||
+		input != p.apiRevisions[latest-1] && time.Since(p.apiSeenSince) > settleTime {
 		if err := p.reviseAPIServer(ctx, input); err != nil {
 			return err
 		}
 	}
-	var statuses []apiServerStatus
-	if p.apiPods != nil {
-		if statuses, err = p.rollOutAPIServers(ctx, nodes); err != nil {
-			return err
-		}
-	} else {
-		for _, host := range p.hosts.List() {
-			if host.Role.HostsEtcd() {
-				statuses = append(statuses, apiServerStatus{NodeName: host.Name, CurrentRevision: p.apiRevision})
-			}
-		}
-	}
-	return p.reportAPIServers(ctx, statuses)
-}
-
-// noticeRestore reports whether the status of static pods has gone back in time. OpenShift's procedure then forces a new
-// revision, since the ConfigMaps of those that run are lost.
-func (p *Plane) noticeRestore(ctx context.Context) (bool, error) {
-	if p.apiPods == nil || p.apiReported.Latest == 0 {
-		return false, nil
-	}
-	object, err := p.dynamic.Resource(apiServerResource).Get(ctx, "cluster", metav1.GetOptions{})
+	masters, err := p.client.CoreV1().Nodes().List(ctx, metav1.ListOptions{LabelSelector: roleLabel(hosts.Master), ResourceVersion: "0"})
 	if err != nil {
-		return false, fmt.Errorf("read the status of API servers: %w", err)
+		return fmt.Errorf("list the masters: %w", err)
 	}
-	var stored struct {
-		Status apiServerReport `json:"status"`
-	}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &stored); err != nil {
-		return false, fmt.Errorf("read the status of API servers: %w", err)
-	}
-	restored := stored.Status.Latest < p.apiReported.Latest
-	p.apiReported = stored.Status
-	return restored, nil
+	return errors.Join(aggregated.Sync(ctx, p.client, aggregated.Input{
+		Servers: servers, Authorities: input.authorities, Certificate: input.certificate, Key: input.key, Masters: len(masters.Items),
+	}), p.followAPIServers(ctx, resource.Status.NodeStatuses))
 }
 
 // endpointsLister is what library-go's observer reads etcd-endpoints from.
@@ -121,192 +126,87 @@ func (l endpointsLister) ConfigMapLister() corelisters.ConfigMapLister {
 	return corelisters.NewConfigMapLister(l.cache)
 }
 
-// observeEtcdServers returns the configuration that library-go's observer makes of the etcd-endpoints ConfigMap.
-func observeEtcdServers(endpoints *corev1.ConfigMap) (string, error) {
+// observeEtcdServers returns what library-go's observers make of the etcd-endpoints ConfigMap: the configuration of
+// kube-apiserver, which has localhost too, and the URLs of the aggregated API servers.
+func observeEtcdServers(endpoints *corev1.ConfigMap) (config string, servers []string, err error) {
 	endpoints.Namespace, endpoints.Name = installed.Namespace, installed.EndpointsName
 	lister := endpointsLister{cache: cache.NewIndexer(cache.MetaNamespaceKeyFunc, nil)}
 	if err := lister.cache.Add(endpoints); err != nil {
-		return "", err
+		return "", nil, err
 	}
 	recorder := events.NewInMemoryRecorder("lab", clock.RealClock{})
-	observed, failures := etcdobserver.ObserveStorageURLsToArgumentsWithAlwaysLocal(lister, recorder, nil)
-	config, err := json.Marshal(observed)
-	return string(config), errors.Join(append(failures, err)...)
+	withLocal, failures := etcdobserver.ObserveStorageURLsToArgumentsWithAlwaysLocal(lister, recorder, nil)
+	text, noText := json.Marshal(withLocal)
+	plain, more := etcdobserver.ObserveStorageURLsToArguments(lister, recorder, nil)
+	servers, _, noServers := unstructured.NestedStringSlice(plain, etcdobserver.StorageConfigURLsPath...)
+	return string(text), servers, errors.Join(errors.Join(failures...), errors.Join(more...), noText, noServers)
 }
 
-func (p *Plane) readAPIServerInput(ctx context.Context) (apiServerInput, error) {
-	none := apiServerInput{}
+func (p *Plane) readAPIServerInput(ctx context.Context) (input apiServerInput, servers []string, err error) {
 	endpoints, err := p.client.CoreV1().ConfigMaps(installed.Namespace).Get(ctx, installed.EndpointsName, metav1.GetOptions{})
 	if err != nil {
-		return none, fmt.Errorf("read the endpoints of etcd: %w", err)
+		return input, nil, fmt.Errorf("read the endpoints of etcd: %w", err)
 	}
-	config, err := observeEtcdServers(endpoints)
+	if input.config, servers, err = observeEtcdServers(endpoints); err != nil {
+		return input, nil, fmt.Errorf("observe the endpoints of etcd: %w", err)
+	}
+	trusted, err := p.client.CoreV1().ConfigMaps("openshift-config").Get(ctx, apiserver.AuthorityConfigMap, metav1.GetOptions{})
 	if err != nil {
-		return none, fmt.Errorf("observe the endpoints of etcd: %w", err)
+		return input, nil, fmt.Errorf("read the authorities of etcd: %w", err)
 	}
-	trusted, err := p.client.CoreV1().ConfigMaps("openshift-config").Get(ctx, "etcd-serving-ca", metav1.GetOptions{})
+	own, err := p.client.CoreV1().Secrets("openshift-config").Get(ctx, apiserver.ClientSecret, metav1.GetOptions{})
 	if err != nil {
-		return none, fmt.Errorf("read the authorities of etcd: %w", err)
+		return input, nil, fmt.Errorf("read the certificate of API servers: %w", err)
 	}
-	own, err := p.client.CoreV1().Secrets("openshift-config").Get(ctx, "etcd-client", metav1.GetOptions{})
-	if err != nil {
-		return none, fmt.Errorf("read the certificate of API servers: %w", err)
-	}
-	encryption, err := p.readEncryption(ctx)
-	return apiServerInput{config, trusted.Data["ca-bundle.crt"], string(own.Data[corev1.TLSCertKey]), string(own.Data[corev1.TLSPrivateKeyKey]), encryption}, err
+	input.authorities = trusted.Data["ca-bundle.crt"]
+	input.certificate, input.key = string(own.Data[corev1.TLSCertKey]), string(own.Data[corev1.TLSPrivateKeyKey])
+	input.encryption, err = p.readEncryption(ctx)
+	return input, servers, err
 }
 
+// reviseAPIServer writes the ConfigMaps and Secrets of the next revision, and makes it the latest. If that fails, the next
+// attempt overwrites them.
 func (p *Plane) reviseAPIServer(ctx context.Context, input apiServerInput) error {
-	revision := p.apiRevision + 1
-	for name, data := range map[string]map[string]string{
-		"config": {"config.yaml": input.servers}, "etcd-serving-ca": {"ca-bundle.crt": input.authorities},
-	} {
-		copied := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name + "-" + strconv.Itoa(revision)}, Data: data}
-		configMaps := p.client.CoreV1().ConfigMaps(apiServerNamespace)
-		_, err := configMaps.Create(ctx, copied, metav1.CreateOptions{})
-		if apierrors.IsAlreadyExists(err) {
-			// An attempt with other input has failed.
-			_, err = configMaps.Update(ctx, copied, metav1.UpdateOptions{})
-		}
-		if err != nil {
-			return fmt.Errorf("make revision %d of the API server: %w", revision, err)
-		}
+	revision := len(p.apiRevisions) + 1
+	manifest, err := p.apiServerManifest(revision)
+	recorder := events.NewInMemoryRecorder("lab", clock.RealClock{})
+	named := func(name string) metav1.ObjectMeta {
+		return metav1.ObjectMeta{Namespace: apiserver.Namespace, Name: name + "-" + strconv.Itoa(revision)}
 	}
-	if err := p.reviseEncryption(ctx, revision, input.encryption); err != nil {
+	for name, data := range map[string]map[string]string{
+		"revision-status":            {"revision": strconv.Itoa(revision)},
+		apiserver.PodConfigMap:       {"pod.yaml": string(manifest)},
+		apiserver.ConfigConfigMap:    {"config.yaml": input.config},
+		apiserver.AuthorityConfigMap: {"ca-bundle.crt": input.authorities},
+	} {
+		_, _, failed := resourceapply.ApplyConfigMap(ctx, p.client.CoreV1(), recorder, &corev1.ConfigMap{ObjectMeta: named(name), Data: data})
+		err = errors.Join(err, failed)
+	}
+	secrets := map[string]map[string][]byte{
+		apiserver.ClientSecret: {corev1.TLSCertKey: []byte(input.certificate), corev1.TLSPrivateKeyKey: []byte(input.key)},
+	}
+	if input.encryption != "" {
+		secrets[apiserver.EncryptionSecret] = map[string][]byte{apiserver.EncryptionSecret: []byte(input.encryption)}
+	}
+	for name, data := range secrets {
+		_, _, failed := resourceapply.ApplySecret(ctx, p.client.CoreV1(), recorder, &corev1.Secret{ObjectMeta: named(name), Data: data})
+		err = errors.Join(err, failed)
+	}
+	if err != nil {
 		return fmt.Errorf("make revision %d of the API server: %w", revision, err)
 	}
-	before := p.apiInput
-	// Its etcd is the gateway, which knows the members at once.
-	before.servers = input.servers
-	if before != input && p.apiRevision > 0 {
-		if err := p.installAPIServer(ctx, input); err != nil {
-			return fmt.Errorf("install revision %d of the API server: %w", revision, err)
-		}
-	}
-	p.apiInput, p.apiRevision = input, revision
-	if p.apiPods != nil {
-		return nil
-	}
-	return p.placeAPIServer()
+	// The write may land without an answer, and then the number is taken.
+	p.apiRevisions = append(p.apiRevisions, input)
+	return p.patchAPIServerStatus(ctx, "latestAvailableRevision", revision)
 }
 
-// installAPIServer gives the lab the credentials for etcd, and restarts an API server that runs beside the hosts.
-func (p *Plane) installAPIServer(ctx context.Context, input apiServerInput) error {
-	for name, content := range input.files() {
-		if err := replace(p.etcdFiles()[name], content); err != nil {
-			return err
-		}
+func (p *Plane) patchAPIServerStatus(ctx context.Context, field string, value any) error {
+	patch, err := json.Marshal(map[string]any{"status": map[string]any{field: value}})
+	if err == nil {
+		_, err = p.dynamic.Resource(apiserver.Resource).Patch(ctx, "cluster", types.MergePatchType, patch, metav1.PatchOptions{}, "status")
 	}
-	if p.apiPods != nil {
-		return nil
-	}
-	return p.exchangeAPIServer(ctx)
-}
-
-// files are what an API server has to reach etcd, by their names below the folder of a
-// revision on a host.
-func (i apiServerInput) files() map[string]string {
-	return map[string]string{
-		apiserver.EtcdAuthorityFile: i.authorities, apiserver.EtcdClientPair + ".crt": i.certificate, apiserver.EtcdClientPair + ".key": i.key,
-	}
-}
-
-// etcdFiles are where the lab's API server has the same files.
-func (p *Plane) etcdFiles() map[string]string {
-	return apiServerInput{authorities: p.files.EtcdAuthority(), certificate: p.files.EtcdClient() + ".crt", key: p.files.EtcdClient() + ".key"}.files()
-}
-
-// apiServerPod takes the place of the API server's static pod. It only waits: the lab has
-// one API server, beside the hosts.
-const apiServerPod = `apiVersion: v1
-kind: Pod
-metadata: {name: kube-apiserver, namespace: openshift-kube-apiserver}
-spec:
-  hostNetwork: true
-  containers:
-  - {name: kube-apiserver, image: etcd, command: [/bin/bash, -c, "trap 'exit 0' TERM; sleep infinity & wait"]}
-  volumes:
-  - {name: resource-dir, hostPath: {path: %s}}
-`
-
-// placeAPIServer gives the hosts that have an API server in real clusters the files of its
-// revision.
-func (p *Plane) placeAPIServer() error {
-	manifest := fmt.Appendf(nil, apiServerPod, apiserver.RevisionDir(p.apiRevision))
-	var failures []error
-	for _, host := range p.masters() {
-		failures = append(failures, host.OnDisk(func(root string) error {
-			return writeAPIServer(root, p.apiRevision, p.apiInput.files(), manifest)
-		}))
-	}
-	return errors.Join(failures...)
-}
-
-// useFilesOfHost has the API server begin with the files of one host after the other, as
-// if it stood there.
-func (p *Plane) useFilesOfHost() error {
-	on := slices.DeleteFunc(p.hosts.List(), func(host *hosts.Host) bool {
-		state, _ := host.Condition()
-		return host.Role != hosts.Master || state == hosts.Off
-	})
-	if p.apiRevision == 0 || len(on) == 0 {
-		return nil
-	}
-	p.apiTurn++
-	return on[p.apiTurn%len(on)].OnDisk(func(root string) error {
-		for name, path := range p.etcdFiles() {
-			content, err := os.ReadFile(filepath.Join(root, apiserver.RevisionDir(p.apiRevision), name))
-			if err != nil {
-				return fmt.Errorf("read what an API server has on its host: %w", err)
-			}
-			if err := replace(path, string(content)); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
-}
-
-func (p *Plane) reportAPIServers(ctx context.Context, statuses []apiServerStatus) error {
-	for i, s := range statuses {
-		// The API server refuses a revision for a node that has had no status.
-		if !slices.ContainsFunc(p.apiReported.Nodes, func(before apiServerStatus) bool { return before.NodeName == s.NodeName }) {
-			statuses[i] = apiServerStatus{NodeName: s.NodeName}
-		}
-	}
-	report := apiServerReport{p.apiRevision, statuses}
-	if reflect.DeepEqual(report, p.apiReported) {
-		return nil
-	}
-	status, err := json.Marshal(map[string]any{"status": report})
 	if err != nil {
-		return fmt.Errorf("encode the status of API servers: %w", err)
-	}
-	resource := p.dynamic.Resource(apiServerResource)
-	object := &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "operator.openshift.io/v1", "kind": "KubeAPIServer", "metadata": map[string]any{"name": "cluster"},
-		"spec": map[string]any{"managementState": "Managed"},
-	}}
-	if _, err := resource.Create(ctx, object, metav1.CreateOptions{}); err != nil && !apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("create the resource of API servers: %w", err)
-	}
-	if _, err := resource.Patch(ctx, "cluster", types.MergePatchType, status, metav1.PatchOptions{}, "status"); err != nil {
 		return fmt.Errorf("write the status of API servers: %w", err)
-	}
-	p.apiReported = report
-	return nil
-}
-
-// replace writes a file that others may read meanwhile, if it changes.
-func replace(path, content string) error {
-	if now, err := os.ReadFile(path); err == nil && string(now) == content {
-		return nil
-	}
-	if err := os.WriteFile(path+".new", []byte(content), 0o600); err != nil {
-		return fmt.Errorf("replace %s: %w", path, err)
-	}
-	if err := os.Rename(path+".new", path); err != nil {
-		return fmt.Errorf("replace %s: %w", path, err)
 	}
 	return nil
 }

@@ -51,10 +51,6 @@ func (p *Plane) deployOperator(ctx context.Context) error {
 	if err := p.startPodNetwork(ctx); err != nil {
 		return err
 	}
-	scheduler := []string{"kube-scheduler", "--kubeconfig=" + p.kubeconfig(), "--leader-elect=false", "--secure-port=0"}
-	if err := p.start(&child{name: "kube-scheduler", program: "kubernetes", arguments: scheduler}, p.fail); err != nil {
-		return err
-	}
 	if err := p.startVersionOperator(ctx); err != nil {
 		return err
 	}

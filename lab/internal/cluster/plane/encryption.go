@@ -4,13 +4,11 @@ import (
 	"context"
 	"fmt"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
 
-// encryptionConfig names the Secret that library-go's controllers write, and its field.
-const encryptionConfig = "encryption-config"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/apiserver"
+)
 
 // noEncryption makes an API server behave like one without a configuration.
 const noEncryption = `{"kind":"EncryptionConfiguration","apiVersion":"apiserver.config.k8s.io/v1","resources":[
@@ -22,29 +20,12 @@ func (p *Plane) readEncryption(ctx context.Context) (string, error) {
 	if !p.options.EncryptionControllers {
 		return "", nil
 	}
-	secret, err := p.client.CoreV1().Secrets(apiServerNamespace).Get(ctx, encryptionConfig, metav1.GetOptions{})
+	secret, err := p.client.CoreV1().Secrets(apiserver.Namespace).Get(ctx, apiserver.EncryptionSecret, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
 		return "", nil
 	}
 	if err != nil {
 		return "", fmt.Errorf("read the encryption configuration: %w", err)
 	}
-	return string(secret.Data[encryptionConfig]), nil
-}
-
-// reviseEncryption writes the Secret that tells the controllers what a revision runs with.
-func (p *Plane) reviseEncryption(ctx context.Context, revision int, config string) error {
-	if config == "" {
-		return nil
-	}
-	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint(encryptionConfig, "-", revision)},
-		Data:       map[string][]byte{encryptionConfig: []byte(config)},
-	}
-	secrets := p.client.CoreV1().Secrets(apiServerNamespace)
-	_, err := secrets.Create(ctx, secret, metav1.CreateOptions{})
-	if apierrors.IsAlreadyExists(err) {
-		_, err = secrets.Update(ctx, secret, metav1.UpdateOptions{})
-	}
-	return err
+	return string(secret.Data[apiserver.EncryptionSecret]), nil
 }

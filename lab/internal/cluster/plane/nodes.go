@@ -100,11 +100,7 @@ func (p *Plane) playOthers(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("list nodes: %w", err)
 	}
-	failures := []error{p.labelNodes(ctx, nodes.Items), p.followEndpoints(ctx), p.followVolumes(ctx), p.installNew(ctx, nodes.Items)}
-	if p.options.APIServerOperator {
-		failures = append(failures, p.playAPIServerOperator(ctx, nodes.Items))
-	}
-	return errors.Join(failures...)
+	return errors.Join(p.labelNodes(ctx, nodes.Items), p.followEndpoints(ctx), p.followVolumes(ctx), p.installNew(ctx, nodes.Items))
 }
 
 // labelNodes gives Nodes their roles, which kubelets may not do themselves.

@@ -1,6 +1,7 @@
 package plane
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -90,6 +91,8 @@ type Options struct {
 	Etcd string
 	// NextEtcd is such a folder for image next-etcd; empty for the same etcd.
 	NextEtcd string
+	// API is the folder with the CRDs and feature gates of another release; empty for those of the parts.
+	API string
 	// UserNamespace says that the lab runs without real root.
 	UserNamespace bool
 	// Operator is the operator's program, an absolute path; empty for none.
@@ -111,9 +114,7 @@ type Options struct {
 	MachineSet bool
 	// ClusterAPI runs the Machine controller of Cluster API, and lets Machines migrate to it.
 	ClusterAPI bool
-	// APIServerOperator has the API server follow the certificates of etcd.
-	APIServerOperator bool
-	// APIServerPods runs an API server on each master, as a static pod, and none beside the hosts. It implies APIServerOperator.
+	// APIServerPods runs an API server on each master, as a static pod, and none beside the hosts.
 	APIServerPods bool
 	// EncryptionControllers makes the keys of APIServerPods with library-go's controllers. Without, they have one key.
 	EncryptionControllers bool
@@ -153,13 +154,12 @@ type Plane struct {
 	// apiWay leads clients to the API server, which has its data at the URL apiEtcd.
 	apiWay  *way
 	apiEtcd string
-	// The present revision of the API server, what the next one may be made from, and what
-	// was last said of it.
-	apiRevision  int
-	apiInput     apiServerInput
+	// apiRevisions are those of the API servers, from 1 on. apiSeen is what the next one may be made from.
+	apiRevisions []apiServerInput
 	apiSeen      apiServerInput
 	apiSeenSince time.Time
-	apiReported  apiServerReport
+	// apiFollowed is the revision whose credentials the lab has.
+	apiFollowed int
 	// apiPods is nil where there is one API server beside the hosts.
 	apiPods *apiServerPods
 	// apiTurn chooses the host whose files the API server begins with after a power cut.
@@ -191,7 +191,6 @@ func New(options Options) *Plane {
 	if len(options.Families) == 0 {
 		options.Families = []Family{IPv4}
 	}
-	options.APIServerOperator = options.APIServerOperator || options.APIServerPods
 	var held chan struct{}
 	if options.CertificatesLive > 0 || options.FormerOperator {
 		held = make(chan struct{})
@@ -300,6 +299,10 @@ func (p *Plane) Up(ctx context.Context) error {
 	}
 	p.enter("waiting for machines")
 	if err := p.startMachines(ctx); err != nil {
+		return err
+	}
+	p.enter("waiting for the other API servers")
+	if err := p.startAPIServerOperators(ctx); err != nil {
 		return err
 	}
 	if p.options.MachineSet {
@@ -544,10 +547,14 @@ func (p *Plane) startAPIServer(ctx context.Context) error {
 	p.mu.Lock()
 	p.client, p.dynamic = client, dynamicClient
 	p.mu.Unlock()
-	if p.installer, err = payload.NewInstaller(config, p.options.Programs); err != nil {
+	if p.installer, err = payload.NewInstaller(config, p.options.Programs, cmp.Or(p.options.API, p.options.Programs)); err != nil {
 		return err
 	}
 	if err := p.installer.InstallNamespaces(ctx); err != nil {
+		return err
+	}
+	scheduler := []string{"kube-scheduler", "--kubeconfig=" + p.kubeconfig(), "--leader-elect=false", "--secure-port=0"}
+	if err := p.start(&child{name: "kube-scheduler", program: "kubernetes", arguments: scheduler}, p.fail); err != nil {
 		return err
 	}
 	return p.start(&child{
@@ -604,11 +611,6 @@ func (p *Plane) createObjects(ctx context.Context) error {
 	}
 	if p.options.Bootstrap {
 		return p.installer.CreateFolder(ctx, filepath.Join(p.first.Root(), rendered, "manifests"))
-	}
-	if p.apiPods != nil {
-		if err := errors.Join(p.reviseAPIServer(ctx, p.apiInput), p.publishAPIServerCerts(ctx)); err != nil {
-			return err
-		}
 	}
 	return p.publishEtcd(ctx)
 }

@@ -58,7 +58,7 @@ func NewDisaster(number int, seed int64, moves int) Walk {
 
 	var text strings.Builder
 	fmt.Fprintf(&text, "name: %s\nabout: A random history of %d moves, from seed %d; then %s.\n", name, w.moved, seed, recovery.about)
-	fmt.Fprintf(&text, "control-planes: 3\noperator-pod: true\napi-server-operator: %t\nload: {clients: 3, writes: 6}\nmin-voters: 1\ndeadline: 40m\n", w.rotates)
+	text.WriteString("control-planes: 3\noperator-pod: true\nload: {clients: 3, writes: 6}\nmin-voters: 1\ndeadline: 40m\n")
 	fmt.Fprintf(&text, "steps:\n- %s\n", strings.Join(w.steps, "\n- "))
 	return Walk{Name: name, Number: number, Seed: seed, Moves: w.moved, Text: text.String()}
 }

@@ -39,7 +39,6 @@ func (w *walker) set() {
 func (w *walker) redeploy() { w.editEtcd("forceRedeploymentReason", fmt.Sprintf("move-%d", w.moved)) }
 
 func (w *walker) rotate() {
-	w.rotates = true
 	w.step("run: {command: [kubectl, get, -n, openshift-etcd, secret/etcd-signer-in-use], within: 1m}")
 	w.step("delete: {object: {apiVersion: v1, kind: Secret, namespace: openshift-etcd, name: etcd-signer}}")
 	w.revise(func() {

@@ -139,8 +139,8 @@ type walker struct {
 	// revision is that of etcd's pods once they are as they were last set. revising: they may not be yet.
 	revision int
 	revising bool
-	// slower is the last hardware speed; rotates says that the walk rotates the CA.
-	slower, rotates bool
+	// slower is the last hardware speed.
+	slower bool
 }
 
 func newWalker(random *rand.Rand, size int) *walker {
@@ -356,7 +356,7 @@ const longestGap = 45
 func (w *walker) text(name string, seed int64) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "name: %s\nabout: 'A random walk of %d moves, from seed %d: %s.'\n", name, w.moved, seed, strings.Join(w.taken, ", "))
-	fmt.Fprintf(&text, "control-planes: %d\noperator-pod: true\napi-server-operator: %t\n", w.first, w.rotates)
+	fmt.Fprintf(&text, "control-planes: %d\noperator-pod: true\n", w.first)
 	fewest := w.first
 	if slices.Contains(w.taken, shrinkMove) {
 		fewest = 3

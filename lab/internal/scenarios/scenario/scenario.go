@@ -31,8 +31,7 @@ type Scenario struct {
 	MachineSet bool `yaml:"machine-set"`
 	// ClusterAPI runs the Machine controller of Cluster API. A Machine migrates when its spec.authoritativeAPI changes.
 	ClusterAPI bool `yaml:"cluster-api"`
-	// APIServerOperator has the API server follow the certificates of etcd, as its own
-	// operator does: each change restarts it.
+	// APIServerOperator changes nothing: the API servers always follow etcd.
 	APIServerOperator bool `yaml:"api-server-operator"`
 	// APIServerPods runs an API server on each master, as a static pod behind a load balancer. They connect to the members
 	// themselves, get new endpoints and certificates one by one, store below /kubernetes.io, and encrypt.
@@ -46,8 +45,11 @@ type Scenario struct {
 	Bootstrap bool `yaml:"bootstrap"`
 	// Delayed makes the last control-plane host of the bootstrap host, when that is done.
 	Delayed bool `yaml:"delayed"`
-	// NextEtcd is the version of etcd in image next-etcd, such as v3.7.4.
+	// NextEtcd is the version of etcd in image next-etcd, such as v3.7.4. For a later minor version, the cluster begins
+	// with the newest 3.6.
 	NextEtcd string `yaml:"next-etcd"`
+	// CRDs is the release of OpenShift whose CRDs and feature gates the cluster has: 4.21 (the default), 4.22 or vendored.
+	CRDs string `yaml:"crds"`
 	// FormerOperator begins with a cluster of the operator that OpenShift ships today. Ours is
 	// stopped until a step starts it. In any scenario, command `former-operator come-back IMAGE`
 	// plays the way back.

@@ -2,7 +2,6 @@ name: all-secrets-deleted
 about: All Secrets of openshift-etcd are deleted; each member restarts once to trust new signers and then gets new certificates, and nobody helps.
 control-planes: 3
 operator-pod: true
-api-server-operator: true
 load: {clients: 4, writes: 200}
 deadline: 30m
 max-write-gap: 10s

@@ -2,7 +2,6 @@ name: asleep-too-long
 about: All hosts are switched off until every certificate of etcd has expired; one command on each host wakes the cluster, and the operator replaces the signer that it made.
 control-planes: 3
 operator-pod: true
-api-server-operator: true
 certificates-live: 4m
 load: {clients: 4, writes: 200}
 deadline: 30m

@@ -3,7 +3,6 @@ name: manual-routine
 about: An administrator follows the manual to take backups, recover a namespace, replace a Machine by hand, change settings, rotate the CA and roll back.
 control-planes: 3
 operator-pod: true
-api-server-operator: true
 load: {clients: 4, writes: 200}
 max-write-gap: 15s
 gone: [master-0]

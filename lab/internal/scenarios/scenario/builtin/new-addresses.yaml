@@ -4,7 +4,6 @@ control-planes: 3
 operator-pod: true
 operator-on: $spared
 short-lease: true
-api-server-operator: true
 victims: [moved, spared]
 load: {clients: 4, writes: 200}
 min-voters: 3

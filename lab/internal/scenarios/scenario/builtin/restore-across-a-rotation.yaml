@@ -2,7 +2,6 @@ name: restore-across-a-rotation
 about: A backup from before a CA rotation is restored; three members serve again, with certificates from the backup's signer, and nobody helps.
 control-planes: 3
 operator-pod: true
-api-server-operator: true
 load: {clients: 4, writes: 200}
 deadline: 30m
 steps:

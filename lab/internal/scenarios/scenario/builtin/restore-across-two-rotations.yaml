@@ -2,7 +2,6 @@ name: restore-across-two-rotations
 about: A backup is restored whose CA neither hosts nor API servers trust any more, and then once more; three members serve again each time, and nobody helps.
 control-planes: 3
 operator-pod: true
-api-server-operator: true
 load: {clients: 4, writes: 200}
 deadline: 30m
 steps:

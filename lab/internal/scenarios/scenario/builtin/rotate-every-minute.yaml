@@ -2,7 +2,6 @@ name: rotate-every-minute
 about: Secret etcd-signer is deleted about every minute while three Machines are replaced; nobody is cut off, and one signer is in use in the end.
 control-planes: 3
 operator-pod: true
-api-server-operator: true
 load: {clients: 6, writes: 200}
 max-write-gap: 10s
 gone: [master-0, master-1, master-2]

@@ -2,7 +2,6 @@ name: rotate-signer
 about: Somebody deletes Secret etcd-signer, and a Machine is replaced meanwhile; each member is restarted once to trust the new signer, and then gets its new certificates without a restart.
 control-planes: 3
 operator-pod: true
-api-server-operator: true
 victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
