@@ -4,47 +4,54 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/kubernetes"
+	"k8s.io/kubectl/pkg/drain"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
-	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
 )
 
 // evictionPause is between two tries, as kubectl drain makes it but shorter.
 const evictionPause = 2 * time.Second
 
-func (p *Player) cordon(ctx context.Context, node string, cordoned bool) error {
-	patch := fmt.Sprintf(`{"spec":{"unschedulable":%t}}`, cordoned)
+// drainer returns kubectl's drain with the settings of the machine config operator.
+func drainer(ctx context.Context, client kubernetes.Interface, pause time.Duration) *drain.Helper {
+	return &drain.Helper{
+		Ctx: ctx, Client: client, Force: true, IgnoreAllDaemonSets: true, DeleteEmptyDirData: true, GracePeriodSeconds: -1,
+		EvictErrorRetryDelay: pause, Out: io.Discard, ErrOut: io.Discard,
+	}
+}
+
+func (p *Player) cordon(ctx context.Context, name string, cordoned bool) error {
 	return p.api(ctx, func(ctx context.Context) error {
-		_, err := p.client.CoreV1().Nodes().Patch(ctx, node, types.StrategicMergePatchType, []byte(patch), metav1.PatchOptions{FieldManager: fieldManager})
-		return err
+		node, err := p.client.CoreV1().Nodes().Get(ctx, name, metav1.GetOptions{})
+		if err != nil {
+			return err
+		}
+		return drain.RunCordonOrUncordon(drainer(ctx, p.client, 0), node, cordoned)
 	})
 }
 
-// drain stands in for whoever drains a node for maintenance: cordon, then an
-// eviction for every pod that is not the kubelet's own or bound to the node.
+// drain stands in for whoever drains a node for maintenance.
 func (p *Player) drain(ctx context.Context, action *scenario.Drain) error {
 	if err := p.cordon(ctx, action.Node, true); err != nil {
 		return err
 	}
-	pods, err := p.podsOn(ctx, action.Node)
-	if err != nil {
-		return err
+	if action.Expect != scenario.Refused {
+		return p.evictAll(ctx, action.Node, action.Within.Or(drainDeadline), action.Every.Or(evictionPause))
 	}
-	if action.Expect == scenario.Refused {
-		if len(pods) == 0 {
-			return errors.New("there is no pod to evict, so nothing can be refused")
-		}
-		return p.refusedFor(ctx, pods, action.Within.Or(refusedSpan), action.Every.Or(evictionPause))
-	}
-	return p.evictAll(ctx, action.Node, action.Within.Or(drainDeadline), action.Every.Or(evictionPause))
+	answers := p.newEvictions()
+	// It runs out of time if all is well.
+	_ = p.drainWith(ctx, answers, action.Node, action.Within.Or(refusedSpan), action.Every.Or(evictionPause))
+	return errors.Join(context.Cause(ctx), answers.stillRefused())
 }
 
 // drainMeanwhile cordons, and evicts in the background for as long as the step
@@ -80,107 +87,42 @@ func (p *Player) endDrain(node string) {
 	}
 }
 
-// drained reports whether a Node is cordoned and has no pod left to evict.
+// drained reports whether a Node is cordoned and has no running pod left to evict.
 func (p *Player) drained(ctx context.Context, node string) (bool, error) {
-	pods, err := p.podsOn(ctx, node)
-	f, _, _ := p.now()
-	return len(pods) == 0 && f.NodeNamed(node).Cordoned, err
-}
-
-func (p *Player) podsOn(ctx context.Context, node string) ([]corev1.Pod, error) {
-	var evictable []corev1.Pod
+	var left bool
 	err := p.api(ctx, func(ctx context.Context) error {
-		list, err := p.client.CoreV1().Pods(metav1.NamespaceAll).List(ctx, metav1.ListOptions{FieldSelector: "spec.nodeName=" + node})
-		if err != nil {
-			return err
+		list, failures := drainer(ctx, p.client, 0).GetPodsForDeletion(node)
+		if len(failures) > 0 {
+			return errors.Join(failures...)
 		}
-		evictable = nil
-		for _, pod := range list.Items {
-			owner := metav1.GetControllerOf(&pod)
-			if mirror(pod) || owner != nil && owner.Kind == "DaemonSet" || pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed {
-				continue
-			}
-			evictable = append(evictable, pod)
-		}
+		left = slices.ContainsFunc(list.Pods(), func(pod corev1.Pod) bool {
+			return pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed
+		})
 		return nil
 	})
-	return evictable, err
-}
-
-// tryEviction asks once; refused is true if a budget does not allow it.
-func (p *Player) tryEviction(ctx context.Context, namespace, name string) (refused bool, err error) {
-	err = p.api(ctx, func(ctx context.Context) error {
-		asked := p.writer.Now()
-		// Not the client's own method: it would try again by itself for minutes.
-		err := p.client.CoreV1().RESTClient().Post().MaxRetries(0).Namespace(namespace).Resource("pods").Name(name).SubResource("eviction").
-			Body(&policyv1.Eviction{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}).Do(ctx).Error()
-		switch {
-		case apierrors.IsTooManyRequests(err):
-			refused, err = true, nil
-		case apierrors.IsNotFound(err):
-			refused, err = false, nil
-		case err == nil:
-			refused = false
-			p.writer.Eviction(history.Eviction{At: asked, Namespace: namespace, Pod: name})
-		}
-		return err
-	})
-	return refused, err
+	f, _, _ := p.now()
+	return !left && f.NodeNamed(node).Cordoned, err
 }
 
 func (p *Player) evictAll(ctx context.Context, node string, within, pause time.Duration) error {
+	return p.drainWith(ctx, p.newEvictions(), node, within, pause)
+}
+
+// drainWith begins again after an error, as the machine config operator does: the API server may be away for a while.
+func (p *Player) drainWith(ctx context.Context, answers *evictions, node string, within, pause time.Duration) error {
+	client, err := answers.client(p.typed)
+	if err != nil {
+		return err
+	}
 	ctx, cancel := context.WithTimeoutCause(ctx, within, fmt.Errorf("the drain was not done within %s", within))
 	defer cancel()
 	for {
-		pods, err := p.podsOn(ctx, node)
-		if err != nil {
-			return err
-		}
-		if len(pods) == 0 {
+		err := drain.RunNodeDrain(drainer(ctx, client, pause), node)
+		if err == nil {
 			return nil
 		}
-		for _, pod := range pods {
-			if pod.DeletionTimestamp != nil {
-				continue
-			}
-			if _, err := p.tryEviction(ctx, pod.Namespace, pod.Name); err != nil {
-				return err
-			}
-		}
-		p.pass(ctx, pause)
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-	}
-}
-
-// refusedFor fails if a budget holds none of the pods back for that span. Those without a budget go at once, as in any drain.
-func (p *Player) refusedFor(ctx context.Context, pods []corev1.Pod, span, pause time.Duration) error {
-	limited, cancel := context.WithTimeout(ctx, span)
-	defer cancel()
-	for first := true; ; first = false {
-		var held []corev1.Pod
-		for _, pod := range pods {
-			refused, err := p.tryEviction(ctx, pod.Namespace, pod.Name)
-			if err != nil {
-				return err
-			}
-			if refused {
-				held = append(held, pod)
-			} else if !first || len(pods) == 1 {
-				return fmt.Errorf("the eviction of %s was not refused", pod.Name)
-			}
-		}
-		if len(held) == 0 {
-			return fmt.Errorf("no eviction was refused, of %d pods", len(pods))
-		}
-		pods = held
-		p.pass(limited, pause)
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-		if limited.Err() != nil {
-			return nil
+		if p.pass(ctx, pause); ctx.Err() != nil {
+			return fmt.Errorf("%w: %w", context.Cause(ctx), err)
 		}
 	}
 }
@@ -197,22 +139,37 @@ func (p *Player) evict(ctx context.Context, action *scenario.Evict) error {
 	if err != nil {
 		return fmt.Errorf("find pod %s: %w", name, err)
 	}
-	if action.Expect == scenario.Refused {
-		return p.refusedFor(ctx, []corev1.Pod{*pod}, action.Within.Or(time.Second), evictionPause)
+	client, err := p.newEvictions().client(p.typed)
+	if err != nil {
+		return err
 	}
-	deadline := action.Within.Or(expectDeadline)
-	ctx, cancel := context.WithTimeoutCause(ctx, deadline, fmt.Errorf("the eviction was refused for %s", deadline))
+	wantRefusal, span := action.Expect == scenario.Refused, action.Within.Or(expectDeadline)
+	if wantRefusal {
+		span = action.Within.Or(time.Second)
+	}
+	limited, cancel := context.WithTimeout(ctx, span)
 	defer cancel()
-	for {
-		refused, err := p.tryEviction(ctx, namespace, name)
-		if err != nil || !refused {
+	for limited.Err() == nil {
+		refused := false
+		err := p.api(ctx, func(ctx context.Context) error {
+			err := drainer(ctx, client, 0).EvictPod(*pod, policyv1.SchemeGroupVersion)
+			if refused = apierrors.IsTooManyRequests(err); refused || apierrors.IsNotFound(err) {
+				return nil
+			}
+			return err
+		})
+		switch {
+		case err == nil && !refused && wantRefusal:
+			return fmt.Errorf("the eviction of %s was not refused", name)
+		case err != nil || !refused:
 			return err
 		}
-		p.pass(ctx, evictionPause)
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
+		p.pass(limited, evictionPause)
 	}
+	if wantRefusal || ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	return fmt.Errorf("the eviction was refused for %s", span)
 }
 
 // reboot stands in for the machine config operator.

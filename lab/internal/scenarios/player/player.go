@@ -79,6 +79,7 @@ type Player struct {
 	loadPrefix string
 	config     Config
 	scenario   *scenario.Scenario
+	typed      *rest.Config
 	client     kubernetes.Interface
 	dynamic    dynamic.Interface
 	etcd       *members.Observer
@@ -160,9 +161,9 @@ func (p *Player) connect() error {
 	config.QPS = -1
 	// Looking must cost the API server little.
 	config.DisableCompression = true
-	typed := rest.CopyConfig(config)
-	typed.ContentType, typed.AcceptContentTypes = "application/vnd.kubernetes.protobuf", "application/vnd.kubernetes.protobuf"
-	if p.client, err = kubernetes.NewForConfig(typed); err != nil {
+	p.typed = rest.CopyConfig(config)
+	p.typed.ContentType, p.typed.AcceptContentTypes = "application/vnd.kubernetes.protobuf", "application/vnd.kubernetes.protobuf"
+	if p.client, err = kubernetes.NewForConfig(p.typed); err != nil {
 		return fmt.Errorf("make client: %w", err)
 	}
 	if p.dynamic, err = dynamic.NewForConfig(config); err != nil {
