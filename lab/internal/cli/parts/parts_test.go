@@ -238,3 +238,28 @@ func TestTheFormOfAVersionOfEtcd(t *testing.T) {
 		}
 	}
 }
+
+// Only the vendored CRDs accept nodeUID, and only those of 4.21 have a gate for the machine set's name prefix.
+func TestEachReleaseHasItsOwnCRDs(t *testing.T) {
+	folder := t.TempDir()
+	for release, want := range map[string][2]bool{DefaultAPI: {false, true}, "4.22": {false, false}, "vendored": {true, false}} {
+		directory, err := ProvideAPI(t.Context(), folder, release)
+		if err != nil {
+			t.Fatal(err)
+		}
+		has := func(pattern, text string) bool {
+			files, _ := filepath.Glob(filepath.Join(directory, pattern))
+			if len(files) != 1 {
+				t.Fatalf("%s: %s matches %v", release, pattern, files)
+			}
+			content, err := os.ReadFile(files[0])
+			return err == nil && strings.Contains(string(content), text)
+		}
+		if got := [2]bool{has("crds/*_etcds*", "nodeUID"), has("featuregates/*", "CPMSMachineNamePrefix")}; got != want || !has("techpreview/*", "backendQuotaGiB") {
+			t.Errorf("%s: got %v, want %v and a quota", release, got, want)
+		}
+	}
+	if _, err := ProvideAPI(t.Context(), folder, "4.20"); err == nil || !strings.Contains(err.Error(), "4.21, 4.22, vendored") {
+		t.Errorf("an unknown release: %v", err)
+	}
+}

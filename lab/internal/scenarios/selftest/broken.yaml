@@ -291,6 +291,21 @@
   about: the hook of a deleting Machine is removed while it hosts a member
   changes: *hosts-nobody
   breaks: a deleting Machine keeps the hook while it hosts a member [I8 R4.4]
+- scenario: set-rolling-update-one-sick
+  rule: R4.4
+  about: the hook of a deleting Machine is removed while it hosts a member
+  changes: *hosts-nobody
+  breaks: a deleting Machine keeps the hook while it hosts a member [I8 R4.4]
+- scenario: crds-of-4-22
+  rule: R4.4
+  about: the hook of a deleting Machine is removed while it hosts a member
+  changes: *hosts-nobody
+  breaks: a deleting Machine keeps the hook while it hosts a member [I8 R4.4]
+- scenario: crds-vendored
+  rule: R4.4
+  about: the hook of a deleting Machine is removed while it hosts a member
+  changes: *hosts-nobody
+  breaks: a deleting Machine keeps the hook while it hosts a member [I8 R4.4]
 - scenario: set-on-delete
   rule: R6.3
   about: a healthy voter is removed while one fewer than desired would remain
