@@ -204,7 +204,7 @@ func TestTheVariantOfACRDThatASelfManagedClusterGets(t *testing.T) {
 		write(t, folder, name+".crd.yaml", "")
 	}
 	for resource, want := range map[string]string{"machines": "0_machines-Default", "backups": "0_backups", "pools": "0_pools-SelfManagedHA"} {
-		if got, err := findCRD(folder, resource); err != nil || filepath.Base(got) != want+".crd.yaml" {
+		if got, err := findCRD(folder, resource, variants...); err != nil || filepath.Base(got) != want+".crd.yaml" {
 			t.Errorf("%s: %q, %v", resource, got, err)
 		}
 	}

@@ -4,7 +4,7 @@ control-planes: 3
 operator-pod: true
 crds: "4.22"
 victims: [old]
-load: {clients: 3, writes: 30}
+load: {clients: 4, writes: 200}
 max-write-gap: 10s
 gone: [$old]
 deadline: 8m

@@ -4,7 +4,7 @@ control-planes: 3
 operator-pod: true
 operator-on: master-1
 machine-set: true
-load: {clients: 3, writes: 30}
+load: {clients: 4, writes: 200}
 max-write-gap: 10s
 gone: [master-0, master-1, master-2]
 deadline: 14m
