@@ -12,6 +12,9 @@ const (
 	// Starts is how long the pod for a requested backup may take to start, and Takes how long the backup may take.
 	Starts = 5 * time.Minute
 	Takes  = 30 * time.Minute
+	// blockedTimeout replaces Starts if the scheduler or the kubelet says why the pod cannot start, such as a missing volume. It
+	// leaves time to create and provision a claim. OpenShift's tests wait five minutes for the failure.
+	blockedTimeout = 2 * time.Minute
 )
 
 // PodState is what became of the pod that makes a requested backup.
@@ -68,8 +71,10 @@ func Answer(r Request) (Step, reason.Finding) {
 		return Complete, reason.Finding{Reason: reason.RequestDone, Subject: r.Place, Other: r.Said}
 	case r.Pod == PodFailed:
 		return failed(r.Said)
+	case r.Pod == PodStarts && r.Said != "" && r.Age > blockedTimeout:
+		return failed("its pod has not started within " + blockedTimeout.String() + ": " + r.Said)
 	case r.Pod == PodStarts && r.Age > Starts:
-		return failed("its pod has not started within " + Starts.String() + ": " + r.Said)
+		return failed("its pod has not started within " + Starts.String() + "; see `oc get events -n openshift-etcd`")
 	case r.Pod == PodRuns && r.Age > Starts+Takes:
 		return failed("its pod has not finished within " + Takes.String())
 	case r.Pod == PodStarts && r.Said != "":
