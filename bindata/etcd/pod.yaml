@@ -138,7 +138,14 @@ spec:
     - {name: etcd-metrics, containerPort: 9978, hostPort: 9978, protocol: TCP}
     resources: {requests: {cpu: 300m, memory: 600Mi}}
     terminationMessagePolicy: FallbackToLogsOnError
-    # Before etcd runs, `start` answers both probes: alive, and not ready for a reason. Neither asks for quorum.
+    # `start` delays its answer until it starts etcd, so a host that waits is unready without a failed probe, each of which would
+    # be an event. etcd itself answers at once, and so does an earlier `start`. Failures get as long as those of the liveness probe.
+    startupProbe:
+      httpGet: {host: 127.0.0.1, port: 9977, path: "/livez?exclude=serializable_read&wait=true"}
+      periodSeconds: 2
+      timeoutSeconds: 86400
+      failureThreshold: 450
+    # Neither of these asks for quorum.
     readinessProbe:
       httpGet: {host: 127.0.0.1, port: 9977, path: "/readyz?exclude=linearizable_read&exclude=non_learner"}
       periodSeconds: 2

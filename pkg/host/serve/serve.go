@@ -93,9 +93,11 @@ func (c Config) server() (*http.Server, error) {
 		mux.Handle(path, c.authenticated(handler))
 	}
 	return &http.Server{
-		Addr:              c.Address,
-		Handler:           http.TimeoutHandler(mux, c.Patience, "etcd does not answer in time\n"),
-		ReadHeaderTimeout: c.Patience,
+		Addr:    c.Address,
+		Handler: c.waitForEtcd(http.TimeoutHandler(mux, c.Patience, "etcd does not answer in time\n")),
+		// Anybody can connect, so a client must not be able to hold memory for long, or much of it.
+		ReadTimeout: c.Patience, WriteTimeout: 2 * c.Patience, IdleTimeout: 2 * c.Patience, MaxHeaderBytes: 16 << 10,
+		ConnState: (&connectionLimit{bySource: map[string]int{}}).track,
 		TLSConfig: &tls.Config{GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) {
 			config, err := c.TLS.Load()
 			if err != nil {
