@@ -1,4 +1,4 @@
-# Installers and pruners get all that they need from volumes, so their account has no rights.
+# The account of installer, pruner, backup and guard pods. They get all that they need from volumes, so it has no rights.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -22,6 +22,9 @@ spec:
   # evicts would let a drain pass.
   tolerations:
   - operator: Exists
+  # OpenShift's tests forbid the default account. This one exists under the stock
+  # operator and every earlier release too, so a new image alone is enough.
+  serviceAccountName: installer-sa
   automountServiceAccountToken: false
   enableServiceLinks: false
   securityContext:
@@ -40,14 +43,19 @@ spec:
     - /bin/bash
     - -c
     - trap 'exit 0' TERM; sleep infinity & wait
-    # This always succeeds. The kubelet then runs the readiness probe at once, and
-    # not up to a period later. A learner's promotion waits for that result.
+    # The host delays its answer until etcd is ready, so no probe fails while a learner
+    # catches up. The kubelet then runs the readiness probe at once, and not up to a
+    # period later. A learner's promotion waits for that result.
     startupProbe:
-      exec:
-        command: [/bin/bash, -c, "exit 0"]
+      httpGet:
+        scheme: HTTPS
+        host: NODE_ADDRESS
+        port: 9980
+        path: /readyz?wait=true
       periodSeconds: 1
-      timeoutSeconds: 5
-      failureThreshold: 60
+      timeoutSeconds: 3600
+      # A restart of this container would cure nothing.
+      failureThreshold: 1000000
     readinessProbe:
       httpGet:
         scheme: HTTPS

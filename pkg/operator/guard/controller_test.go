@@ -498,3 +498,16 @@ func TestAGuardStartsBesideItsLearnerAndCountsOnlyAfterTheBudget(t *testing.T) {
 		})
 	}
 }
+
+func TestAnOutdatedGuardStaysIfItsSuccessorWouldBeRefused(t *testing.T) {
+	edits := []world.Edit{outdated(a), keeping(4)}
+	x := newBench(t, edits...)
+	x.refuse("create", "pods", apierrors.NewForbidden(corev1.Resource("pods"), "etcd-guard-node-a", errors.New(`serviceaccount "installer-sa" not found`)))
+	x.pass(0, edits...)
+	if writes := x.writes(); len(writes) > 0 {
+		t.Errorf("wrote %v", writes)
+	}
+	if got := x.condition("Degraded"); got.Status != operatorv1.ConditionTrue || !strings.Contains(got.Message, `"installer-sa" not found`) {
+		t.Errorf("got %+v", got)
+	}
+}

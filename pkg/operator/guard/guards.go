@@ -23,8 +23,6 @@ const (
 
 	// containerName is that of a guard's container.
 	containerName = "guard"
-	// defaultServiceAccount is what the API server writes where a pod names none.
-	defaultServiceAccount = "default"
 )
 
 // Guards knows what a guard pod looks like. It may be used by several goroutines: the observer asks it while the
@@ -67,7 +65,7 @@ func (g *Guards) Outdated(pod *corev1.Pod) bool {
 // traitsOf returns what guards are compared in, by field.
 func traitsOf(pod *corev1.Pod) map[string]string {
 	traits := map[string]string{
-		"hostname": pod.Spec.Hostname, "serviceAccountName": cmp.Or(pod.Spec.ServiceAccountName, defaultServiceAccount),
+		"hostname": pod.Spec.Hostname, "serviceAccountName": pod.Spec.ServiceAccountName,
 		"containers": "", fieldImage: "", "readinessProbe": "", fieldHost: "",
 	}
 	for i := range pod.Spec.Containers {
@@ -145,7 +143,7 @@ func (g *Guards) pod(node facts.NodeName, address string) *corev1.Pod {
 	pod.Spec.Hostname = guard.HostName(node)
 	container := &pod.Spec.Containers[0]
 	container.Image = g.image
-	container.ReadinessProbe.HTTPGet.Host = address
+	container.StartupProbe.HTTPGet.Host, container.ReadinessProbe.HTTPGet.Host = address, address
 	return pod
 }
 

@@ -24,7 +24,8 @@ func TestOutdated(t *testing.T) {
 		want bool
 	}{
 		"as it was made":       {func(*corev1.Pod) {}, false},
-		"as the server has it": {func(p *corev1.Pod) { p.Spec.ServiceAccountName, p.Spec.DNSPolicy = "default", corev1.DNSClusterFirst }, false},
+		"as the server has it": {func(p *corev1.Pod) { p.Spec.DNSPolicy = corev1.DNSClusterFirst }, false},
+		"the default account":  {func(p *corev1.Pod) { p.Spec.ServiceAccountName = "default" }, true},
 		"its node has the probed address and another one": {func(p *corev1.Pod) {
 			p.Status.HostIPs = []corev1.HostIP{{IP: "fd00::10"}, {IP: "192.0.2.10"}}
 		}, false},

@@ -48,11 +48,32 @@ func (c *controller) changeGuard(ctx context.Context, decided guard.Pod, now *pa
 			return
 		}
 	}
+	if verdict.Reason == reason.GuardOutdated && !c.canReplace(ctx, verdict.Node, now, r) {
+		return
+	}
 	for i := range now.Objects.Pods.Items {
 		if pod := &now.Objects.Pods.Items[i]; c.isSubject(pod, verdict) {
 			c.delete(ctx, pod, verdict, r)
 		}
 	}
+}
+
+// canReplace asks in a dry run whether the API server would admit a node's new guard. An outdated guard is better than none,
+// as when the service account is missing (rule R7.4).
+func (c *controller) canReplace(ctx context.Context, node facts.NodeName, now *pass.Pass, r *pass.Result) bool {
+	wanted, err := c.wanted(now, node)
+	if err != nil {
+		r.Fail(err)
+		return false
+	}
+	wanted.Labels["app"] = appPending
+	// Admission comes before the check of the name.
+	_, err = c.kube.CoreV1().Pods(namespace).Create(ctx, wanted, metav1.CreateOptions{FieldManager: Name, DryRun: []string{metav1.DryRunAll}})
+	if err != nil && !apierrors.IsAlreadyExists(err) {
+		refuse(r, "pod "+wanted.Name, err)
+		return false
+	}
+	return true
 }
 
 // isSubject: the pod is one that a verdict to delete is about; a node may have several pods that count as its guard.

@@ -178,7 +178,9 @@ func (x *bench) writes() []string {
 		case clienttesting.UpdateActionImpl:
 			writes = append(writes, describe(action.GetObject()))
 		case clienttesting.CreateActionImpl:
-			writes = append(writes, describe(action.GetObject()))
+			if len(action.CreateOptions.DryRun) == 0 {
+				writes = append(writes, describe(action.GetObject()))
+			}
 		case clienttesting.DeleteActionImpl:
 			if action.DeleteOptions.Preconditions == nil || action.DeleteOptions.Preconditions.UID == nil || action.DeleteOptions.Preconditions.ResourceVersion == nil {
 				x.t.Errorf("%s is deleted without saying which", action.Name)
