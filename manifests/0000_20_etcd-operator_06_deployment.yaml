@@ -29,6 +29,14 @@ spec:
       priorityClassName: system-cluster-critical
       nodeSelector:
         node-role.kubernetes.io/master: ""
+      # The pod has a key to etcd, and a worker can have that label by mistake. In a compact cluster every master is a worker too.
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            preference:
+              matchExpressions:
+              - {key: node-role.kubernetes.io/worker, operator: DoesNotExist}
       tolerations:
       - key: node-role.kubernetes.io/master
         operator: Exists

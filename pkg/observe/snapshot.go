@@ -47,6 +47,7 @@ func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	c.convertDefragmenting()
 	c.convertDisks()
 	c.convertRevisions()
+	c.checkLabels()
 	c.convertGuards()
 	memory.end(c.s.Members)
 	return c.s, c.sortedProblems()

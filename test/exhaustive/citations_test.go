@@ -41,6 +41,8 @@ var neverCited = map[string]string{
 
 	"ManifestMovedAway": "it rests on the operator's memory of earlier passes; the tests of the rollout core give it",
 
+	"R14.10": byObserver, "NodeIsWorker": byObserver,
+
 	"R10.2":                 byController,
 	"ChangeOutcomeUnknown":  byController,
 	"LeaderUnknown":         byController,
@@ -60,6 +62,8 @@ const byMigration = "no Machine of a world migrates; the model and the tables of
 const byTables = "a world has no arbiter, no Cluster API and no record of zones; the tables of pkg/decide test it"
 
 const byGate = "a world has no links, open calls or new addresses; model.TestModel cites it"
+
+const byObserver = "a world has no workers; the tests of pkg/observe give it"
 
 const byReport = "it is reported beside the decisions; the tests of the conditions and of explain give it"
 

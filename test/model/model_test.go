@@ -150,8 +150,8 @@ func checkCited(t *testing.T, explored []*exploration) {
 	// could leave alone, and none begins with a bootstrap member, of which R15.2 speaks; small worlds have both.
 	// R21.4 is a report beside the decisions.
 	seen := map[reason.Rule]bool{reason.R10_2: true, reason.R19: true, reason.R2_3: true, reason.R15_2: true, reason.R21_4: true}
-	// No world has pods to drain or a record of zones.
-	seen[reason.R4_11], seen[reason.R1_6] = true, true
+	// No world has pods to drain, a record of zones or a worker.
+	seen[reason.R4_11], seen[reason.R1_6], seen[reason.R14_10] = true, true, true
 	for _, entry := range reason.Entries {
 		if slices.Contains([]string{"Certificates", "Backups", "Restores", "Defragmentation", "Slow disks", "Holds", "Hosts"}, entry.Group) {
 			// pkg/decide/certificates, backup and restore have worlds of their own.

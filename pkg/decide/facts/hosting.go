@@ -35,6 +35,9 @@ func runsElsewhere(m *HostedMember, node *Node) bool {
 // IsReady reports whether a Node is known to exist and to have a working kubelet. n is nil if nothing is known of it.
 func (n *Node) IsReady() bool { return n != nil && n.Present.Holds() && n.Ready.Holds() }
 
+// KeysWithheld reports whether a Node gets no keys in spite of its label (rule R14.10). n is nil if nothing is known of it.
+func (n *Node) KeysWithheld() bool { return n != nil && (n.Unconfirmed || n.WorkerMachine != "") }
+
 // IsDown reports whether a member is down for certain. A probe that failed alone may be the operator's own trouble.
 func (m *HostedMember) IsDown() bool { return m.Health == Unhealthy && m.DownBesidesProbe(m.Node) }
 

@@ -273,8 +273,12 @@ type Node struct {
 	Name NodeName
 	// Present is false when a live read by name did not find it. All other fields are meaningless unless it is true.
 	Present Fact
-	// ControlPlane: it has a master, control-plane or arbiter role label.
+	// ControlPlane: it has a master, control-plane or arbiter role label, and no WorkerMachine.
 	ControlPlane bool
+	// WorkerMachine is its Machine, if it has such a label by mistake: that Machine is a worker's, and it hosts no member.
+	// Unconfirmed: nothing but the label says that it is of the control plane, where a Machine should (rule R14.10).
+	WorkerMachine MachineName `json:",omitempty"`
+	Unconfirmed   bool        `json:",omitempty"`
 	// Arbiter: it has the arbiter role label.
 	Arbiter bool `json:",omitempty"`
 	// Zone is the value of label topology.kubernetes.io/zone; empty when absent.

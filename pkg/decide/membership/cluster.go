@@ -14,10 +14,23 @@ func (p *draft) warnOfCluster() {
 	for _, alarm := range p.strayAlarms() {
 		p.warn(Target{}, alarm)
 	}
+	for _, worker := range LabelledWorkers(p.View) {
+		p.warn(Target{}, worker)
+	}
 	// Machines are created on purpose, as spares or ahead of a replacement.
 	if surplus := p.surplusNodes(); surplus.Reason != "" && p.Desired.Known() && p.MachineAPI.Fails() {
 		p.warn(Target{}, surplus)
 	}
+}
+
+// LabelledWorkers names the workers that have a control-plane label (rule R14.10).
+func LabelledWorkers(v *facts.View) (found []reason.Finding) {
+	for _, node := range v.SortedNodes {
+		if node.WorkerMachine != "" {
+			found = append(found, reason.Finding{Reason: reason.NodeIsWorker, Subject: string(node.Name), Other: string(node.WorkerMachine)})
+		}
+	}
+	return found
 }
 
 // strayAlarms returns a finding for each alarm that no listed member has, in a stable order.

@@ -19,7 +19,7 @@ func MayTakeBinary(v *facts.View, name facts.NodeName) bool {
 	}
 	n := &p.nodes[i]
 	switch {
-	case !n.node.IsReady() || n.pod.Revision == 0 || n.pod.Revision != p.LatestRevision || n.InFlight():
+	case !n.node.IsReady() || n.node.KeysWithheld() || n.pod.Revision == 0 || n.pod.Revision != p.LatestRevision || n.InFlight():
 		return false
 	case n.hostsVoter.Holds() && n.voter.IsDown():
 		// It has nothing to lose, and the build may be the fix.

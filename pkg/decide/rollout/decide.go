@@ -127,7 +127,7 @@ func (p *draft) createWithAll() Permission {
 // gate.
 func (p *draft) repairs() string {
 	for _, node := range p.SortedNodes {
-		if !node.ControlPlane || !node.Present.Holds() || !node.Etcd.Present.Fails() && !p.runsElsewhere(node) {
+		if !node.ControlPlane || node.Unconfirmed || !node.Present.Holds() || !node.Etcd.Present.Fails() && !p.runsElsewhere(node) {
 			continue
 		}
 		if hosts, _ := p.VoterOn(node.Name); hosts.Fails() {
@@ -162,7 +162,7 @@ func (p *draft) judgeInstall(n *revisionNode) NodePermission {
 		verdict.Finding = reason.Finding{Reason: reason.RevisionUnknown, Subject: subject}
 	case n.Target != 0 && n.Target != p.LatestRevision:
 		verdict.Finding = reason.Finding{Reason: reason.InstallSuperseded, Subject: subject}
-	case n.Unfit:
+	case n.Unfit || n.node.KeysWithheld():
 		// The others need not wait for it: nothing on it was touched.
 		verdict.Finding = reason.Finding{Reason: reason.NodeUnfitForInstall, Subject: subject}
 	default:

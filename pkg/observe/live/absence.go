@@ -86,7 +86,8 @@ func (l *observation) readMissingNodes(ctx context.Context) {
 
 // readOthers asks for all Nodes, and all Machines where a Machine API works, if a member has an address that nobody of the
 // control plane has (rules R6.4, R6.5). Of their answers it keeps who has such an address. It also keeps each Node whose read by
-// name failed: one that a complete list lacks counts as gone.
+// name failed: one that a complete list lacks counts as gone. All Machines are also asked for if a Node has a control-plane label
+// that nothing confirms (rule R14.10).
 func (l *observation) readOthers(ctx context.Context) {
 	seen, _ := observe.Snapshot(l.pass(), observe.ElapsedMemory())
 	unclaimed := map[netip.Addr]bool{}
@@ -98,7 +99,14 @@ func (l *observation) readOthers(ctx context.Context) {
 		}
 	}
 	machinesMatter := !seen.MachineAPI.Fails()
-	if len(unclaimed) == 0 || !l.Objects.Nodes.Complete.Holds() || machinesMatter && !(seen.MachineAPI.Holds() && seen.MachineList.Holds()) {
+	if !l.Objects.Nodes.Complete.Holds() || machinesMatter && !(seen.MachineAPI.Holds() && seen.MachineList.Holds()) {
+		return
+	}
+	unconfirmed := slices.DeleteFunc(slices.Clone(seen.Nodes), func(n facts.Node) bool { return !n.Unconfirmed })
+	if machinesMatter && !l.Objects.Machines.Complete.Fails() && len(unclaimed)+len(unconfirmed) > 0 {
+		l.readOtherMachines(ctx, unclaimed, unconfirmed)
+	}
+	if len(unclaimed) == 0 {
 		return
 	}
 	unread := slices.DeleteFunc(observe.NamedNodes(l.Objects, l.Etcd), func(name facts.NodeName) bool {
@@ -116,11 +124,14 @@ func (l *observation) readOthers(ctx context.Context) {
 	if err != nil {
 		l.report(fmt.Errorf("list all Nodes: %w", err))
 	}
-	if !machinesMatter || l.Objects.Machines.Complete.Fails() {
-		return
-	}
+}
+
+// readOtherMachines keeps the Machines that have an unclaimed address, or may own an unconfirmed Node.
+func (l *observation) readOtherMachines(ctx context.Context, unclaimed map[netip.Addr]bool, unconfirmed []facts.Node) {
+	var err error
 	l.Objects.OtherMachines, err = readAll(ctx, l.OpenShiftMachine.MachineV1beta1().Machines(machineNamespace), func(m *machinev1beta1.Machine) bool {
-		return hasAny(unclaimed, m.Status.Addresses)
+		return hasAny(unclaimed, m.Status.Addresses) ||
+			slices.ContainsFunc(unconfirmed, func(n facts.Node) bool { return observe.MayBeMachineOf(m, &n) })
 	})
 	if err != nil {
 		l.report(fmt.Errorf("list all Machines in %s: %w", machineNamespace, err))

@@ -13,6 +13,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 func TestAClusterAtRestIsSeenWholeAndNoWorker(t *testing.T) {
@@ -534,4 +535,29 @@ func TestWaitingForCaches(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestWorkersMachinesAreReadOnlyForALabelThatNothingConfirms(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.fail("page machines", 500)
+		w.put(machine("master-3", "master-3", "192.0.2.4", "master"))
+		w.put(node("master-3", "192.0.2.4", "node-role.kubernetes.io/master="))
+		w.start()
+		w.wantNoFault(w.observe())
+
+		w.put(machine("of-worker", "worker", "198.51.100.1", "worker"))
+		w.put(node("worker", "198.51.100.1", "node-role.kubernetes.io/master="))
+		worker := func(seen observe.Observation) facts.Node {
+			return facts.First(seen.Snapshot.Nodes, func(n facts.Node) bool { return n.Name == "worker" })
+		}
+		w.pass(time.Second)
+		seen := w.observe()
+		if w.wantFault(seen, "list all Machines"); !worker(seen).Unconfirmed {
+			t.Errorf("while its Machine cannot be read: %+v", worker(seen))
+		}
+		w.fail("page machines", 0)
+		if got := worker(w.observe()); got.WorkerMachine != "of-worker" || got.ControlPlane {
+			t.Errorf("got %+v", got)
+		}
+	})
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	configv1alpha1 "github.com/openshift/api/config/v1alpha1"
 	operatorv1alpha1 "github.com/openshift/api/operator/v1alpha1"
 	applyoperatorv1alpha1 "github.com/openshift/client-go/operator/applyconfigurations/operator/v1alpha1"
 	operatorclient "github.com/openshift/client-go/operator/clientset/versioned/typed/operator/v1alpha1"
@@ -109,7 +108,7 @@ func (c *requests) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 			continue
 		case err != nil:
 		case step == decide.Make:
-			if err = c.make(ctx, b, node, p.Objects.Backups.Items); err == nil {
+			if err = c.make(ctx, b, node, p); err == nil {
 				before = b.Name
 			} else if apierrors.IsInvalid(err) {
 				step, finding, err = decide.Fail, reason.Finding{Reason: reason.RequestFailed, Other: err.Error()}, nil
@@ -171,8 +170,9 @@ func stateOf(pod *corev1.Pod) (decide.PodState, string) {
 func podName(b *operatorv1alpha1.EtcdBackup) string { return "etcd-backup-" + string(b.UID) }
 
 // make makes the pod. The pod is deleted with the EtcdBackup; the backup stays.
-func (c *requests) make(ctx context.Context, b *operatorv1alpha1.EtcdBackup, node facts.NodeName, schedules []configv1alpha1.Backup) error {
-	pod := c.pod(b, node)
+func (c *requests) make(ctx context.Context, b *operatorv1alpha1.EtcdBackup, node facts.NodeName, p *pass.Pass) error {
+	pod, schedules := c.pod(b, node), p.Objects.Backups.Items
+	avoidWorkers(pod, p.Snapshot.Nodes)
 	for i := range schedules {
 		if schedules[i].Name == b.Labels[scheduleLabel] {
 			pod.Spec.Containers[0].Command = append(pod.Spec.Containers[0].Command, retention(&schedules[i]))
@@ -210,6 +210,23 @@ func (c *requests) pod(b *operatorv1alpha1.EtcdBackup, node facts.NodeName) *cor
 	}
 	pod.Spec.Volumes = append(pod.Spec.Volumes, volume)
 	return pod
+}
+
+// avoidWorkers keeps the scheduler away from nodes that have a master label by mistake: the volume holds other backups (rule R14.10).
+func avoidWorkers(pod *corev1.Pod, nodes []facts.Node) {
+	var avoided []corev1.NodeSelectorRequirement
+	for _, n := range nodes {
+		if n.KeysWithheld() {
+			avoided = append(avoided, corev1.NodeSelectorRequirement{
+				Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpNotIn, Values: []string{string(n.Name)},
+			})
+		}
+	}
+	if len(avoided) > 0 {
+		pod.Spec.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{
+			RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchFields: avoided}}},
+		}}
+	}
 }
 
 func holds(b *operatorv1alpha1.EtcdBackup, condition operatorv1alpha1.BackupConditionReason) bool {

@@ -26,6 +26,7 @@ import (
 	"k8s.io/client-go/tools/cache"
 	clocktesting "k8s.io/utils/clock/testing"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -42,6 +43,7 @@ type scene struct {
 	act      func() error
 	pods     cache.Indexer
 	requests []operatorv1alpha1.EtcdBackup
+	edits    []factstest.Edit
 }
 
 func newScene(t *testing.T, names ...string) *scene {
@@ -76,7 +78,7 @@ func (s *scene) pass(after time.Duration) []corev1.Pod {
 	s.Helper()
 	s.clock.SetTime(s.clock.Now().Add(after))
 	var p pass.Pass
-	p.Snapshot = factstest.New()
+	p.Snapshot = factstest.New(s.edits...)
 	p.Objects.EtcdBackups = observe.Listed(slices.Clone(s.requests))
 	s.source.Publish(p)
 	if err := s.act(); err != nil {
@@ -205,7 +207,7 @@ func TestABackupForAVolumeIsWhereTheSchedulerPutsIt(t *testing.T) {
 		t.Errorf("there are %d pods", len(pods))
 	}
 	s.want("a", operatorv1alpha1.BackupPending, `"volume" not found`)
-	if pods := s.pass(5 * time.Minute); len(pods) != 1 {
+	if pods := s.pass(2 * time.Minute); len(pods) != 1 {
 		t.Errorf("there are %d pods", len(pods))
 	}
 	s.want("a", operatorv1alpha1.BackupFailed, `"volume" not found`)
@@ -218,4 +220,13 @@ func TestAPodThatTheAPIServerRefusesIsAFailure(t *testing.T) {
 	})
 	s.pass(0)
 	s.want("a", operatorv1alpha1.BackupFailed, "is invalid")
+}
+
+func TestNoVolumeOfBackupsIsMountedOnAWorker(t *testing.T) {
+	s := newScene(t, "a")
+	s.requests[0].Spec.PVCName = "volume"
+	s.edits = []factstest.Edit{factstest.NewNode(factstest.D), factstest.Node(factstest.D, func(n *facts.Node) { n.WorkerMachine = "w" })}
+	if affinity := s.pass(0)[0].Spec.Affinity.String(); !strings.Contains(affinity, "Key:metadata.name,Operator:NotIn,Values:[node-d]") {
+		t.Errorf("affinity: %s", affinity)
+	}
 }

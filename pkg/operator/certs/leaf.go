@@ -97,7 +97,8 @@ func leavesOf(nodes []facts.Node) []leaf {
 			continue
 		}
 		for j := range nodes {
-			if n := &nodes[j]; n.ControlPlane && n.Present.Holds() {
+			// A node that has a pod keeps its Secrets while the Machines cannot be read; nothing delivers them (rule R14.10).
+			if n := &nodes[j]; n.ControlPlane && n.Present.Holds() && (!n.Unconfirmed || n.Etcd.Present.Holds()) {
 				leaves = append(leaves, leaf{kind: k, secret: k.secret + string(n.Name), node: string(n.Name), hosts: hostsOf(n)})
 			}
 		}

@@ -112,7 +112,7 @@ func (c *controller) binaryUnderWay(ctx context.Context, view *facts.View, pods 
 		switch {
 		case pod.DeletionTimestamp != nil:
 		case !c.isOfThisBuild(pod) || !rollout.MayTakeBinary(view, node):
-			c.deleteBinaryPod(ctx, pod, r)
+			c.deletePod(ctx, pod, r)
 		case c.Clock.Since(pod.CreationTimestamp.Time) >= installLimit:
 			r.Fail(fmt.Errorf("pod %s has not finished within %s, and no further host gets the new etcd-member; "+
 				"see `oc describe pod -n %s %[1]s`", pod.Name, installLimit, namespace))
@@ -132,10 +132,10 @@ func (c *controller) clearBinaryPod(ctx context.Context, pod *corev1.Pod, r *pas
 			return
 		}
 	}
-	c.deleteBinaryPod(ctx, pod, r)
+	c.deletePod(ctx, pod, r)
 }
 
-func (c *controller) deleteBinaryPod(ctx context.Context, pod *corev1.Pod, r *pass.Result) {
+func (c *controller) deletePod(ctx context.Context, pod *corev1.Pod, r *pass.Result) {
 	if err := c.MayWrite(ctx); err != nil {
 		r.Fail(err)
 		return

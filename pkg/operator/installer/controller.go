@@ -99,6 +99,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 		// An install that cannot go on may be waiting for the very files that refresh brings.
 		r.Fail(err)
 	}
+	c.deleteFromWorkers(ctx, p, &r)
 	c.refresh(ctx, p, &r)
 	c.bringBinary(ctx, p, &r)
 	return r

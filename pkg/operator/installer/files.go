@@ -57,7 +57,7 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 	}
 	for i := range p.Snapshot.Nodes {
 		node := &p.Snapshot.Nodes[i]
-		if !node.ControlPlane || !node.Ready.Holds() || isLeaving(view, node) || !node.Etcd.Present.Holds() {
+		if !node.ControlPlane || node.KeysWithheld() || !node.Ready.Holds() || isLeaving(view, node) || !node.Etcd.Present.Holds() {
 			continue
 		}
 		if c.isOfFormerOperator(node.Etcd.Revision) {

@@ -63,8 +63,9 @@ func New(c Config) []factory.Controller {
 		}
 		return &collected{StaticPodOperatorClient: c.Client, collector: c.Conditions}
 	}
+	nodes := withoutWorkers{c.Nodes, c.Source}
 	return []factory.Controller{
-		pass.WhileManaged(c.Client, time.Minute, node.NewNodeController(instance, c.Client, c.Nodes, c.Recorder, arbiters)).
+		pass.WhileManaged(c.Client, time.Minute, node.NewNodeController(instance, c.Client, nodes, c.Recorder, arbiters)).
 			WithInformers(resource, c.Nodes.Core().V1().Nodes().Informer()).ToController("NodeController", c.Recorder),
 		pass.WhileManaged(c.Client, time.Minute, staticpodstate.NewStaticPodStateController(
 			// WithVersion reports the versions. library-go would ask only whether all pods have the new image.
@@ -79,7 +80,7 @@ func New(c Config) []factory.Controller {
 			WithSyncDegradedOnError(c.Client).ToController("MissingStaticPodController", c.Recorder),
 		// Nothing hurries with what is only in the way.
 		pass.WhileManaged(c.Client, 10*time.Minute, prune.NewPruneController(
-			namespace, folders, []string{"etcd-member", "prune"}, cachedConfigMaps, cachedPods, c.Client, operand, c.Recorder)).
+			namespace, folders, []string{"etcd-member", "prune"}, cachedConfigMaps, cachedPods, prunable{c.Client, c.Source}, operand, c.Recorder)).
 			WithBareInformers(resource, configMaps.Informer()).ToController("PruneController", c.Recorder),
 	}
 }

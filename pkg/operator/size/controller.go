@@ -7,6 +7,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -15,7 +16,8 @@ const (
 	// Name is the controller's name and its field manager.
 	Name = "SizeController"
 
-	evenCondition = "EtcdVoterCountEven"
+	evenCondition   = "EtcdVoterCountEven"
+	workerCondition = "EtcdWorkerHasControlPlaneLabel"
 )
 
 // New returns the controller.
@@ -43,7 +45,17 @@ func conditions(p *pass.Pass, _, _ []pass.Line) []operatorv1.OperatorCondition {
 	}
 	return []operatorv1.OperatorCondition{
 		pass.Condition(evenCondition, even), pass.Condition(observe.GrownCondition, grown), zoneCondition(view),
+		labelCondition(view),
 	}
+}
+
+// labelCondition is not Degraded: the label does no harm to etcd, and must not hold up an upgrade (rule R14.10).
+func labelCondition(view *facts.View) operatorv1.OperatorCondition {
+	condition := pass.Condition(workerCondition, pass.Say(membership.LabelledWorkers(view)...))
+	if condition.Status == operatorv1.ConditionFalse && view.MachineAPI == facts.Unknown {
+		condition.Status, condition.Reason = operatorv1.ConditionUnknown, string(reason.MachineAPIUnknown)
+	}
+	return condition
 }
 
 func zoneCondition(view *facts.View) operatorv1.OperatorCondition {

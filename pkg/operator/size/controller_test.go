@@ -98,3 +98,18 @@ func TestAQuorumInOneZoneIsReportedAcrossRestarts(t *testing.T) {
 		}
 	}
 }
+
+func TestAWorkerWithTheLabelIsNamed(t *testing.T) {
+	worker := world.Node(world.D, func(n *facts.Node) { n.ControlPlane, n.WorkerMachine = false, "w" })
+	got := v1helpers.FindOperatorCondition(conditionsOf(world.NewNode(world.D), worker), workerCondition)
+	if got.Status != operatorv1.ConditionTrue || !strings.Contains(got.Message, "oc label node node-d node-role.kubernetes.io/master-") {
+		t.Errorf("a worker: %+v", got)
+	}
+	if !v1helpers.IsOperatorConditionFalse(conditionsOf(), workerCondition) {
+		t.Errorf("no worker: %+v", conditionsOf())
+	}
+	unread := conditionsOf(func(w *world.World) { w.MachineAPI = facts.Unknown })
+	if got := v1helpers.FindOperatorCondition(unread, workerCondition); got.Status != operatorv1.ConditionUnknown {
+		t.Errorf("without the Machines: %+v", got)
+	}
+}
