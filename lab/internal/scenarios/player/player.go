@@ -194,7 +194,7 @@ func (p *Player) play(ctx context.Context) error {
 	var around sync.WaitGroup
 	watcher := observer.New(observer.Settings{
 		Client: p.client, Dynamic: p.dynamic, Etcd: p.etcd, Addresses: endpointsOf(os.Getenv("ETCDCTL_ENDPOINTS")),
-		Now: p.writer.Now, Sample: p.addSample, Event: p.event,
+		Now: p.writer.Now, Sample: p.addSample, Event: p.event, Pod: p.writer.Pod,
 	})
 	around.Go(func() { watcher.Run(watching) })
 	around.Go(func() { p.updateRegularly(watching) })

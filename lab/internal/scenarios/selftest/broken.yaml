@@ -390,6 +390,27 @@
     begin: *nobody
   - *any-index
   breaks: "did not hold all the time"
+- scenario: bystanders
+  rule: R14.10
+  about: a label alone makes a control-plane node
+  changes:
+  - function: pkg/observe.conversion.checkLabels
+    begin: return
+  breaks: EtcdWorkerHasControlPlaneLabel
+- scenario: bystanders
+  rule: R12.9
+  about: guards use the default service account
+  changes:
+  - function: pkg/operator/guard.controller.createPending
+    begin: wanted = wanted.DeepCopy(); wanted.Spec.ServiceAccountName = "default"
+  breaks: uses the default service account
+- scenario: bystanders
+  rule: R12.4
+  about: the etcd container has no startup probe, so a removed member fails its readiness probe until its host is gone
+  changes:
+  - function: pkg/operator/targetconfig.Settings.fill
+    begin: delete(container, "startupProbe")
+  breaks: no other event in the two namespaces repeats
 - scenario: extra-machines
   rule: R7.2
   about: every Machine counts, also those that will never have a vote

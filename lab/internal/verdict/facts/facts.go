@@ -171,6 +171,33 @@ type Event struct {
 	Count  int    `json:"count"`
 	// Source is the component that reported it.
 	Source string `json:"source,omitempty"`
+	// Name is that of the Event object, whose repeats Count counts. Older recordings lack it.
+	Name string `json:"name,omitempty"`
+}
+
+// Pod is what OpenShift's rules ask about a pod in the namespace of etcd or of the operator.
+type Pod struct {
+	// At is when the recording first saw it.
+	At             time.Duration `json:"at"`
+	Namespace      string        `json:"namespace"`
+	Name           string        `json:"name"`
+	ServiceAccount string        `json:"serviceAccount,omitempty"`
+	PriorityClass  string        `json:"priorityClass,omitempty"`
+	// ToleratesForever are the keys of the taints that never evict it; an empty key is every taint.
+	ToleratesForever []string `json:"toleratesForever,omitempty"`
+	// Containers include the init containers.
+	Containers []Container `json:"containers"`
+}
+
+// Container is one of a Pod.
+type Container struct {
+	Name          string `json:"name"`
+	Image         string `json:"image"`
+	PullPolicy    string `json:"pullPolicy"`
+	MessagePolicy string `json:"messagePolicy"`
+	// Requests and Limits name resources, such as cpu.
+	Requests []string `json:"requests,omitempty"`
+	Limits   []string `json:"limits,omitempty"`
 }
 
 // Voters counts the members that vote, and those of them that are healthy.

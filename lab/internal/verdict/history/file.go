@@ -84,6 +84,9 @@ func (w *Writer) Facts(f facts.Facts) { w.put(line{Facts: &f}) }
 // Event records an event.
 func (w *Writer) Event(e facts.Event) { w.put(line{Event: &e}) }
 
+// Pod records a pod.
+func (w *Writer) Pod(p facts.Pod) { w.put(line{Pod: &p}) }
+
 // Operation records a request of the load.
 func (w *Writer) Operation(o Operation) { w.put(line{Operation: &o}) }
 
@@ -213,6 +216,8 @@ func (r *Recording) take(l line) {
 		r.Facts = append(r.Facts, *l.Facts)
 	case l.Event != nil:
 		r.Events = append(r.Events, *l.Event)
+	case l.Pod != nil:
+		r.Pods = append(r.Pods, *l.Pod)
 	case l.Operation != nil:
 		r.Operations = append(r.Operations, *l.Operation)
 	case l.Final != nil:

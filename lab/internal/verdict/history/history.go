@@ -196,6 +196,7 @@ type line struct {
 	Start     *Start       `json:"start,omitempty"`
 	Facts     *facts.Facts `json:"facts,omitempty"`
 	Event     *facts.Event `json:"event,omitempty"`
+	Pod       *facts.Pod   `json:"pod,omitempty"`
 	Operation *Operation   `json:"operation,omitempty"`
 	Final     *Final       `json:"final,omitempty"`
 	Hash      *Hash        `json:"hash,omitempty"`
@@ -213,6 +214,7 @@ type Recording struct {
 	Start      Start
 	Facts      []facts.Facts
 	Events     []facts.Event
+	Pods       []facts.Pod
 	Operations []Operation
 	Finals     []Final
 	Hashes     []Hash

@@ -23,10 +23,11 @@ import (
 )
 
 const (
-	machineNamespace = "openshift-machine-api"
-	etcdNamespace    = "openshift-etcd"
-	budgetName       = "etcd-guard-pdb"
-	roleLabel        = "machine.openshift.io/cluster-api-machine-role"
+	machineNamespace  = "openshift-machine-api"
+	etcdNamespace     = "openshift-etcd"
+	operatorNamespace = "openshift-etcd-operator"
+	budgetName        = "etcd-guard-pdb"
+	roleLabel         = "machine.openshift.io/cluster-api-machine-role"
 )
 
 // Resources that are observed.
@@ -46,7 +47,7 @@ type watched struct {
 	machines, sets, etcd, operator followed[unstructured.Unstructured]
 	clusterAPI                     followed[unstructured.Unstructured]
 	nodes                          followed[corev1.Node]
-	guards                         followed[corev1.Pod]
+	pods, operatorPods             followed[corev1.Pod]
 	budgets                        followed[policyv1.PodDisruptionBudget]
 	endpoints                      followed[corev1.ConfigMap]
 }
@@ -63,7 +64,7 @@ func (o *Observer) askObjects(life context.Context, f *facts.Facts) error {
 	}
 	var machines, sets, etcd, operator []unstructured.Unstructured
 	var nodes []corev1.Node
-	var guards []corev1.Pod
+	var pods, operatorPods []corev1.Pod
 	var budgets []policyv1.PodDisruptionBudget
 	var endpoints []corev1.ConfigMap
 	group, ctx := errgroup.WithContext(ctx)
@@ -91,7 +92,11 @@ func (o *Observer) askObjects(life context.Context, f *facts.Facts) error {
 		return err
 	})
 	group.Go(func() (err error) {
-		guards, err = read(ctx, life, &w.guards, client.CoreV1().Pods(etcdNamespace), metav1.ListOptions{LabelSelector: "app=guard"})
+		pods, err = read(ctx, life, &w.pods, client.CoreV1().Pods(etcdNamespace), all)
+		return err
+	})
+	group.Go(func() (err error) {
+		operatorPods, err = read(ctx, life, &w.operatorPods, client.CoreV1().Pods(operatorNamespace), all)
 		return err
 	})
 	group.Go(func() (err error) {
@@ -111,9 +116,12 @@ func (o *Observer) askObjects(life context.Context, f *facts.Facts) error {
 	for _, node := range nodes {
 		f.Nodes = append(f.Nodes, nodeOf(node))
 	}
-	for _, pod := range guards {
-		f.Guards = append(f.Guards, guardOf(pod))
+	for _, pod := range pods {
+		if pod.Labels["app"] == "guard" {
+			f.Guards = append(f.Guards, guardOf(pod))
+		}
 	}
+	o.reportPods(slices.Concat(pods, operatorPods))
 	f.Connections = int(w.nodes.started.Load())
 	f.Budget = budgetOf(budgets)
 	for _, config := range endpoints {
@@ -336,13 +344,17 @@ func (o *Observer) followEvents(ctx context.Context, version *string) error {
 	return nil
 }
 
-func (o *Observer) reportEvent(event corev1.Event) {
-	key := string(event.UID) + event.ResourceVersion
+// isNew is true once for each key.
+func (o *Observer) isNew(key string) bool {
 	o.mu.Lock()
+	defer o.mu.Unlock()
 	known := o.reported[key]
 	o.reported[key] = true
-	o.mu.Unlock()
-	if known {
+	return !known
+}
+
+func (o *Observer) reportEvent(event corev1.Event) {
+	if !o.isNew(string(event.UID) + event.ResourceVersion) {
 		return
 	}
 	source := event.Source.Component
@@ -352,6 +364,6 @@ func (o *Observer) reportEvent(event corev1.Event) {
 	o.settings.Event(facts.Event{
 		At: o.settings.Now(), Reason: event.Reason, Type: event.Type, Message: strings.TrimSpace(event.Message),
 		Namespace: event.Namespace, Object: event.InvolvedObject.Kind + "/" + event.InvolvedObject.Name,
-		Count: int(event.Count), Source: source,
+		Count: int(event.Count), Source: source, Name: event.Name,
 	})
 }

@@ -37,9 +37,10 @@ type Settings struct {
 	Addresses []string
 	// Now counts from the start of the recording.
 	Now func() time.Duration
-	// Sample gets every sample, Event every event; both must return quickly.
+	// Sample gets every sample, Event every event, and Pod every pod of etcd and the operator; all must return quickly.
 	Sample func(facts.Facts)
 	Event  func(facts.Event)
+	Pod    func(facts.Pod)
 }
 
 // Observer samples a lab.

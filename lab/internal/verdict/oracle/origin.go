@@ -1,6 +1,7 @@
 package oracle
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,6 +32,11 @@ const (
 	aftermath = 30 * time.Second
 	// mostRepeats is how often origin lets an event repeat.
 	mostRepeats = 20
+	// guardRepeats is how often, for each revision, it lets the readiness probe of a guard fail: for a minute.
+	guardRepeats = 12
+
+	etcdNamespace     = "openshift-etcd"
+	operatorNamespace = "openshift-etcd-operator"
 )
 
 func (j *judge) origin() {
@@ -44,6 +50,8 @@ func (j *judge) origin() {
 	}
 	j.drainsAreNoProgress()
 	j.eventsDoNotRepeat()
+	j.otherEventsDoNotRepeat()
+	j.podsFollowConventions()
 }
 
 func (j *judge) conditionsExist() {
@@ -135,7 +143,7 @@ func (j *judge) eventsDoNotRepeat() {
 	var faults []fault
 	counts, repeats, most := map[string]int{}, map[string]int{}, 0
 	for _, e := range j.Events {
-		if !strings.Contains(e.Source, "etcd-operator") {
+		if !isOfOperator(e) {
 			continue
 		}
 		key := fmt.Sprintf("%s of %s: %s", e.Reason, e.Object, e.Message)
@@ -152,4 +160,128 @@ func (j *judge) eventsDoNotRepeat() {
 	}
 	text := fmt.Sprintf("no event of the operator repeats more than %d times without a fault", mostRepeats)
 	j.claim(text, "R9.2", faults, fmt.Sprintf("at most %d times", most))
+}
+
+func isOfOperator(e facts.Event) bool { return strings.Contains(e.Source, "etcd-operator") }
+
+// otherEventsDoNotRepeat judges the other events in the two namespaces, most of which are the kubelet's.
+func (j *judge) otherEventsDoNotRepeat() {
+	// An event does not say which operator made the pod.
+	otherOperator := j.Start.Release != "" || j.Start.FormerOperator
+	if otherOperator {
+		j.assume("nothing about events of probes: the pods of the earlier operator fail theirs while they wait")
+	}
+	var faults []fault
+	last, repeats, most := map[string]facts.Event{}, map[string]int{}, 0
+	// faulty has, for each object, when a fault last made it warn. A fault such as a damaged file outlasts the step that caused
+	// it, for as long as the warnings go on without a break.
+	faulty := map[string]time.Duration{}
+	for _, e := range j.Events {
+		if isOfOperator(e) || e.Namespace != etcdNamespace && e.Namespace != operatorNamespace || otherOperator && e.Reason == "Unhealthy" {
+			continue
+		}
+		text := fmt.Sprintf("%s of %s: %s", e.Reason, e.Object, e.Message)
+		key := cmp.Or(e.Name, text)
+		before := last[key]
+		last[key] = e
+		since, wasFaulty := faulty[e.Object]
+		if j.disturbed(e.At, changeSteps...) || wasFaulty && e.At <= since+aftermath {
+			if e.Type == "Warning" {
+				faulty[e.Object] = e.At
+			}
+			continue
+		}
+		more := max(e.Count-before.Count, 0)
+		if more > 1 && (wasFaulty && before.At <= since || j.disturbedBetween(before.At, e.At)) {
+			// The kubelet reports a frequent event only every five minutes, with all repeats since.
+			more = 1
+		}
+		limit, limited := j.repeatLimit(e)
+		if !limited {
+			continue
+		}
+		if repeats[key] <= limit && repeats[key]+more > limit {
+			faults = append(faults, faultAt(times(e.At), "%d times by %s: %s", repeats[key]+more, seconds(e.At), text))
+		}
+		repeats[key] += more
+		most = max(most, repeats[key])
+	}
+	j.claim("no other event in the two namespaces repeats more often than OpenShift allows without a fault", "R12.4", faults,
+		fmt.Sprintf("at most %d times", most))
+}
+
+func (j *judge) disturbedBetween(from, to time.Duration) bool {
+	for at := from; at < to; at += aftermath {
+		if j.disturbed(at, changeSteps...) {
+			return true
+		}
+	}
+	return false
+}
+
+// repeatLimit has the exceptions of origin's pathologicaleventlibrary that can apply to these namespaces. origin excuses every
+// failed readiness probe, but not the ProbeError that OpenShift's kubelet adds for an HTTP probe. The lab's kubelet adds none,
+// so the event of an HTTP probe stands for both.
+func (j *judge) repeatLimit(e facts.Event) (limit int, limited bool) {
+	output, readiness := strings.CutPrefix(e.Message, "Readiness probe failed")
+	switch {
+	case e.Reason == "FailedScheduling" && strings.Contains(e.Message, "didn't match Pod's node affinity/selector"),
+		e.Reason == "FailedToUpdateEndpointSlices":
+		return 0, false
+	case e.Reason != "Unhealthy" || !readiness:
+		return mostRepeats, true
+	case !strings.Contains(output, "HTTP probe failed") && !strings.Contains(output, `Get "http`):
+		return 0, false
+	case e.Namespace != etcdNamespace || !strings.HasPrefix(e.Object, "Pod/etcd-guard-"):
+		return mostRepeats, true
+	}
+	revision := 0
+	for i := range j.Facts {
+		revision = max(revision, j.Facts[i].Revision)
+	}
+	return max(mostRepeats, guardRepeats*revision), !strings.Contains(output, "connect: connection refused")
+}
+
+// podsFollowConventions leaves out the pods of the stock operator and of an earlier release, by the names of their images.
+func (j *judge) podsFollowConventions() {
+	if len(j.Pods) == 0 {
+		j.assume("nothing about OpenShift's rules for pods: the recording has none")
+		return
+	}
+	var faults []fault
+	judged := 0
+	for _, pod := range j.Pods {
+		if slices.ContainsFunc(pod.Containers, func(c facts.Container) bool { return c.Image == "former-operator" || c.Image == "released" }) {
+			continue
+		}
+		judged++
+		for _, violation := range violationsOf(pod) {
+			faults = append(faults, faultAt(times(pod.At), "pod %s %s", pod.Name, violation))
+		}
+	}
+	j.claim("every pod follows OpenShift's rules for pods", "R12.9", faults, fmt.Sprintf("%d pods", judged))
+}
+
+// violationsOf has the rules for pods that fail a job of origin. A missing openshift.io/required-scc annotation does not: no SCC
+// applies in these namespaces.
+func violationsOf(pod facts.Pod) (violations []string) {
+	check := func(follows bool, format string, args ...any) {
+		if !follows {
+			violations = append(violations, fmt.Sprintf(format, args...))
+		}
+	}
+	check(pod.ServiceAccount != "default", "uses the default service account")
+	check(strings.HasPrefix(pod.PriorityClass, "system-") || pod.PriorityClass == "openshift-user-critical", "has no system priority class")
+	check(pod.Namespace == etcdNamespace || !slices.ContainsFunc(pod.ToleratesForever, func(key string) bool {
+		return key == "" || key == "node.kubernetes.io/unreachable" || key == "node.kubernetes.io/not-ready"
+	}), "is never evicted from a lost node")
+	for _, c := range pod.Containers {
+		mayLimit := c.Name == "installer" && strings.HasPrefix(pod.Name, "installer-") ||
+			c.Name == "pruner" && strings.HasPrefix(pod.Name, "revision-pruner-")
+		check(slices.Contains(c.Requests, "cpu") && slices.Contains(c.Requests, "memory"), "requests no CPU or no memory for container %s", c.Name)
+		check(len(c.Limits) == 0 || mayLimit, "has limits for container %s", c.Name)
+		check(c.PullPolicy == "IfNotPresent", "has imagePullPolicy %s for container %s", c.PullPolicy, c.Name)
+		check(c.MessagePolicy == "FallbackToLogsOnError", "has terminationMessagePolicy %s for container %s", c.MessagePolicy, c.Name)
+	}
+	return violations
 }
