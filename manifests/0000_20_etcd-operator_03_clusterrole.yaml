@@ -82,6 +82,7 @@ rules:
   resources: [events]
   verbs: [create, patch]
 # Cluster API skips the drain of a control-plane node, so the operator cordons the node and evicts its pods.
+# It also cordons a lost node whose drain is held up, and lists the pods of API servers before it removes a member.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [patch]

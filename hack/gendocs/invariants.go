@@ -111,7 +111,7 @@ func citationFaults(book []rulebook.Rule, t *tree) []string {
 // invariantIDs returns the invariants that hold in this revision.
 func invariantIDs() []string {
 	var ids []string
-	for i := 1; i <= 17; i++ {
+	for i := 1; i <= 18; i++ {
 		ids = append(ids, "I"+strconv.Itoa(i))
 	}
 	for i := 1; i <= 5; i++ {

@@ -19,5 +19,9 @@ func OfMachine(view *facts.View, v hook.Verdict) reason.Finding {
 	if cordoned == "" {
 		return v.Finding
 	}
-	return reason.Finding{Reason: reason.MachineHeldByCordonedNode, Subject: string(v.Machine), Other: string(cordoned)}
+	why := reason.MachineHeldByCordonedNode
+	if other, _ := view.MachineOfNode(view.Node(cordoned)); other != nil && other.Deleting && other.Hook == facts.HookMissing {
+		why = reason.MachineHeldByOtherDrain
+	}
+	return reason.Finding{Reason: why, Subject: string(v.Machine), Other: string(cordoned)}
 }

@@ -301,7 +301,7 @@ func (p *page) nextSteps(e *Explanation, label string) (said bool) {
 		do(text, m.Finding, m.DependsOn)
 	}
 	for _, machine := range e.Machines {
-		released := slices.Contains([]reason.Reason{reason.MachineReleased, reason.MachineHeldByAnotherHook, reason.MachineHeldByCordonedNode}, reason.Reason(machine.Reason))
+		released := slices.Contains([]reason.Reason{reason.MachineReleased, reason.MachineHeldByAnotherHook, reason.MachineHeldByCordonedNode, reason.MachineHeldByOtherDrain}, reason.Reason(machine.Reason))
 		switch {
 		case machine.Action != "None":
 			do(machine.Message, machine.Finding, nil)

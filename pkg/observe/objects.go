@@ -75,8 +75,13 @@ type Objects struct {
 	// OpenCalls is ConfigMap etcd-open-calls in openshift-etcd; nil if the source has no such record.
 	OpenCalls *Object[corev1.ConfigMap]
 	// APIServerConfigs are the ConfigMaps config-<revision> in openshift-kube-apiserver, at least those of revisions that
-	// run.
+	// run or are being installed.
 	APIServerConfigs List[corev1.ConfigMap]
+	// APIServerPods are the pods of openshift-apiserver and oauth-apiserver; nil if nothing asks for them, or the source
+	// has no such record.
+	APIServerPods *List[corev1.Pod]
+	// OpenShiftAPIServerConfig is ConfigMap config in openshift-apiserver.
+	OpenShiftAPIServerConfig Object[corev1.ConfigMap]
 	// Pods are the pods of openshift-etcd with label app=etcd, app=guard or app=installer; any other is ignored.
 	Pods List[corev1.Pod]
 	// Budget is PodDisruptionBudget etcd-guard-pdb in openshift-etcd.

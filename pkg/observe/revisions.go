@@ -41,10 +41,20 @@ func (c *conversion) convertRevisions() {
 		c.s.APIServers = facts.Unknown
 	}
 	for _, n := range statuses {
-		server := facts.APIServerNode{Node: facts.NodeName(n.NodeName)}
-		server.EtcdServersKnown, server.EtcdServers = c.etcdServers(int(n.CurrentRevision))
+		server := c.apiServerAt(n.NodeName, n.CurrentRevision)
+		if n.TargetRevision != 0 {
+			server.Target = new(c.apiServerAt(n.NodeName, n.TargetRevision))
+		}
 		c.s.APIServerNodes = append(c.s.APIServerNodes, server)
 	}
+}
+
+func (c *conversion) apiServerAt(node string, revision int32) facts.APIServerNode {
+	server := facts.APIServerNode{Node: facts.NodeName(node), Installed: revision != 0}
+	known, urls := c.etcdServers(int(revision))
+	server.EtcdServersKnown = known
+	server.EtcdServers, server.Localhost = addressesOfServers(urls)
+	return server
 }
 
 // A failed install is tried again after a pause that grows.
@@ -127,7 +137,7 @@ func (o *Objects) apiServerConfig(revision int) (string, *corev1.ConfigMap) {
 
 // etcdServers returns what the API servers of a revision connect to. That is unknown if the ConfigMap is missing or unreadable
 // (rule R6.2).
-func (c *conversion) etcdServers(revision int) (facts.Fact, []netip.Addr) {
+func (c *conversion) etcdServers(revision int) (facts.Fact, []string) {
 	name, found := c.Objects.apiServerConfig(revision)
 	if found == nil {
 		return facts.Unknown, nil
@@ -146,24 +156,22 @@ func (c *conversion) etcdServers(revision int) (facts.Fact, []netip.Addr) {
 		})
 		return facts.Unknown, nil
 	}
-	var servers []netip.Addr
-	for _, raw := range config.APIServerArguments.EtcdServers {
-		if addr, ok := addressOfServer(raw); ok {
-			servers = append(servers, addr)
-		}
-	}
-	return facts.True, servers
+	return facts.True, config.APIServerArguments.EtcdServers
 }
 
-// addressOfServer reads a client URL; names, localhost first of all, are nobody's address.
-func addressOfServer(raw string) (netip.Addr, bool) {
-	u, err := url.Parse(raw)
-	if err != nil {
-		return netip.Addr{}, false
+// addressesOfServers reads client URLs, and reports whether localhost is among them. Names are nobody's address.
+func addressesOfServers(urls []string) (addresses []netip.Addr, localhost bool) {
+	for _, raw := range urls {
+		u, err := url.Parse(raw)
+		if err != nil {
+			continue
+		}
+		switch addr, err := netip.ParseAddr(u.Hostname()); {
+		case u.Hostname() == "localhost" || addr.IsLoopback():
+			localhost = true
+		case err == nil:
+			addresses = append(addresses, addr.WithZone("").Unmap())
+		}
 	}
-	addr, err := netip.ParseAddr(u.Hostname())
-	if err != nil || addr.IsLoopback() {
-		return netip.Addr{}, false
-	}
-	return addr.WithZone("").Unmap(), true
+	return addresses, localhost
 }

@@ -48,6 +48,7 @@ func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	c.convertDisks()
 	c.convertRevisions()
 	c.checkLabels()
+	c.convertAPIServerPods()
 	c.convertGuards()
 	memory.end(c.s.Members)
 	return c.s, c.sortedProblems()

@@ -517,8 +517,8 @@ func TestWhatCannotBeParsedIsUnknownAndNamed(t *testing.T) {
 		t.Errorf("an unreadable address became one: %+v, %+v", s.Members[0], s.Nodes[0])
 	}
 	want := []facts.APIServerNode{
-		{Node: "n"},
-		{Node: "other", EtcdServersKnown: facts.True, EtcdServers: []netip.Addr{netip.MustParseAddr("fd00::7"), netip.MustParseAddr("192.0.2.7")}},
+		{Node: "n", Installed: true},
+		{Node: "other", Installed: true, Localhost: true, EtcdServersKnown: facts.True, EtcdServers: []netip.Addr{netip.MustParseAddr("fd00::7"), netip.MustParseAddr("192.0.2.7")}},
 		{Node: "new"},
 	}
 	if diff := cmp.Diff(want, s.APIServerNodes, cmpopts.EquateComparable(netip.Addr{})); diff != "" {

@@ -246,7 +246,7 @@ func (b *builder) host(w *world, i int) {
 				known |= 1 << w.addressOf(j)
 			}
 		}
-		s.APIServerNodes = append(s.APIServerNodes, facts.APIServerNode{Node: node, EtcdServersKnown: yes, EtcdServers: addressesOf[known]})
+		s.APIServerNodes = append(s.APIServerNodes, facts.APIServerNode{Node: node, Installed: true, EtcdServersKnown: yes, EtcdServers: addressesOf[known]})
 		if h.api == apiServerUnread {
 			s.APIServerNodes[len(s.APIServerNodes)-1].EtcdServersKnown = unknown
 		}

@@ -52,10 +52,15 @@ var neverCited = map[string]string{
 	"LeaseNotFresh":         byController,
 	"DecidedAnew":           byController,
 	"RefusedByAPIServer":    byController,
+	// The model has the rollouts of API servers.
+	"WaitingForAPIServerPod": byRollouts, "APIServerRolloutWaitsForNode": byRollouts, "APIServerNeedsLeavingMember": byRollouts,
 	// Reported for a Machine that the cores have let go.
 	"MachineHeldByCordonedNode": byController,
+	"MachineHeldByOtherDrain":   byController,
 	"RefusedByEtcd":             byController,
 }
+
+const byRollouts = "no API server of a world rolls out; the model and the tables of pkg/decide test it"
 
 const byMigration = "no Machine of a world migrates; the model and the tables of pkg/decide test it"
 

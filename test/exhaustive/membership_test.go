@@ -193,11 +193,15 @@ func leavesNow(w *world, t *tally, i int) bool {
 	if w.apiServers == unknown {
 		return false
 	}
-	need := min(2, t.voters-1)
 	for j := 0; j < w.n; j++ {
 		h := &w.hosts[j]
-		if h.api == noAPIServer || h.node == nodeNotReady || h.node == nodeAbsent || h.machine == deleting {
+		if h.api == noAPIServer || h.node == nodeNotReady || h.node == nodeAbsent {
 			continue
+		}
+		need := min(2, t.voters-1)
+		if h.machine == deleting || w.hosts[i].hook == facts.HookMissing {
+			// One is enough, and none for an API server that loses none.
+			need = min(need, int(w.knownBy(j)>>i&1))
 		}
 		if known := ones(w.knownBy(j) &^ (1 << i)); h.api == apiServerUnread || known < need {
 			return false

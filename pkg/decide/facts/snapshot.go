@@ -99,6 +99,10 @@ type Snapshot struct {
 	APIServers Fact
 	// APIServerNodes are its status.nodeStatuses.
 	APIServerNodes []APIServerNode
+	// APIServerPods are those of openshift-apiserver and oauth-apiserver that use etcd and have not finished. The operator
+	// reads them only while a Machine is deleting. APIServerPodsUnknown is true if that has failed.
+	APIServerPods        []APIServerPod `json:",omitempty"`
+	APIServerPodsUnknown bool           `json:",omitempty"`
 
 	// GuardList is true when Guards holds every guard pod: the informer has synced.
 	GuardList Fact
@@ -349,10 +353,28 @@ func (s *NodeStatus) InFlight() bool { return s.Target != 0 || !s.Installing.Fai
 // APIServerNode is one entry of status.nodeStatuses of the kube-apiserver resource.
 type APIServerNode struct {
 	Node NodeName
+	// Installed is false while the node has no current revision, so no API server yet.
+	Installed bool `json:",omitempty"`
 	// EtcdServersKnown is true when the ConfigMap config-<current revision> was read.
 	EtcdServersKnown Fact
 	// EtcdServers are the addresses of its etcd-servers, in canonical form; names such as localhost are left out.
 	EtcdServers []netip.Addr
+	// Localhost: it also connects to the member on its own host.
+	Localhost bool `json:",omitempty"`
+	// Target is the same for the revision that is being installed there; nil for none.
+	Target *APIServerNode `json:",omitempty"`
+}
+
+// APIServerPod is a pod of an API server that a Deployment runs.
+type APIServerPod struct {
+	Namespace string
+	// Node is empty until the pod is scheduled.
+	Node NodeName
+	// Stuck: it has not been Ready for a minute, or has outlived its grace period by that much.
+	Stuck bool `json:",omitempty"`
+	// EtcdServersKnown is true when EtcdServers are the addresses that the pod has started with.
+	EtcdServersKnown Fact
+	EtcdServers      []netip.Addr
 }
 
 // Guard is one guard pod.

@@ -19,6 +19,7 @@ func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
 //	R4.4        A deleting Machine loses it when, and only when, no member is owned by it (invariant I8, L1).
 //	R4.10       A Machine that migrates between the Machine API and Cluster API is left alone.
 //	R4.11       Where Cluster API skips the drain, the operator drains the node before it removes the hook.
+//	R4.12       A lost node whose drain would wait for another one is cordoned.
 func DecideView(v *facts.View) Decision {
 	var d Decision
 	for _, doubted := range v.DoubtedNodeRefs {
@@ -44,7 +45,22 @@ func judge(v *facts.View, machine *facts.Machine) Verdict {
 	if hosting.Holds() {
 		verdict.Member = member.ID
 	}
+	if verdict.Reason == reason.MachineReleased && hosting.Fails() && waitsForOtherDrain(v, machine) {
+		verdict.Cordon = machine.NodeRef
+	}
 	return verdict
+}
+
+// waitsForOtherDrain reports whether the Machine API leaves a lost node alone because another one is cordoned. The drain
+// of that one cannot end either: the budgets of the API servers count their pods on the lost node as unavailable.
+func waitsForOtherDrain(v *facts.View, machine *facts.Machine) bool {
+	node := v.Node(machine.NodeRef)
+	if v.CordonedBeside(machine) == "" || !node.Lost() {
+		return false
+	}
+	own, _ := v.MachineOfNode(node)
+	hosts, _ := v.MemberOn(node.Name)
+	return own == machine && hosts.Fails()
 }
 
 func decideHook(v *facts.View, machine *facts.Machine, hosting facts.Fact, member *facts.Member) Verdict {

@@ -33,6 +33,8 @@ type Verdict struct {
 	Member facts.MemberID
 	// Drain is the node that must be drained before the hook is removed (rule R4.11); empty for none.
 	Drain facts.NodeName `json:",omitempty"`
+	// Cordon is the lost node that must be cordoned so that the Machine API drains it (rule R4.12); empty for none.
+	Cordon facts.NodeName `json:",omitempty"`
 	// Refused is the action that the Finding refuses; None when nothing was to be done.
 	Refused Action
 	reason.Finding

@@ -398,7 +398,7 @@ var replacedCases = []testCase{
 		want:  removes(b, reason.RemovingReplacedMember),
 	},
 	{
-		name:  "R6.2 the API server on the machine that is deleting is not asked",
+		name:  "R6.2 an API server on a deleting machine that loses nothing is not waited for",
 		world: edits(world.Voter(d), world.Deleting(b), knows(b)),
 		want:  removes(b, reason.RemovingReplacedMember),
 	},

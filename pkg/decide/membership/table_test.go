@@ -139,7 +139,7 @@ func edits(e ...world.Edit) []world.Edit { return e }
 
 func lines(l ...line) []line { return l }
 
-var allCases = slices.Concat(scalingCases, deadCases, mendCases, replacedCases, orphanCases, bootstrapCases, orderCases,
+var allCases = slices.Concat(scalingCases, deadCases, mendCases, replacedCases, apiServerCases, orphanCases, bootstrapCases, orderCases,
 	promotionCases, addCases, unknownCases)
 
 func TestDecide(t *testing.T) {

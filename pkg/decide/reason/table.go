@@ -151,6 +151,9 @@ const (
 	WaitingForEndpoints           Reason = "WaitingForEndpoints"
 	APIServersUnknown             Reason = "APIServersUnknown"
 	WaitingForAPIServer           Reason = "WaitingForAPIServer"
+	WaitingForAPIServerPod        Reason = "WaitingForAPIServerPod"
+	APIServerRolloutWaitsForNode  Reason = "APIServerRolloutWaitsForNode"
+	APIServerNeedsLeavingMember   Reason = "APIServerNeedsLeavingMember"
 	NoHealthyQuorum               Reason = "NoHealthyQuorum"
 	WaitingForSecondWitness       Reason = "WaitingForSecondWitness"
 	WaitingToConfirmMemberIsDead  Reason = "WaitingToConfirmMemberIsDead"
@@ -235,6 +238,7 @@ const (
 	MachineMigrating                Reason = "MachineMigrating"
 	MachineReleased                 Reason = "MachineReleased"
 	MachineHeldByAnotherHook        Reason = "MachineHeldByAnotherHook"
+	MachineHeldByOtherDrain         Reason = "MachineHeldByOtherDrain"
 	MachineHeldByCordonedNode       Reason = "MachineHeldByCordonedNode"
 	MachineAPINotFunctional         Reason = "MachineAPINotFunctional"
 	VoterMachineHasNoNode           Reason = "VoterMachineHasNoNode"
@@ -663,10 +667,24 @@ var Entries = []Entry{
 		Unblock: "wait; the operator updates the ConfigMap; if it does not, see the EtcdEndpointsDegraded condition", DegradedAfter: 60 * time.Minute},
 	{Reason: APIServersUnknown, Rule: R6_2, Group: "Membership: removals that wait",
 		Message: "{subject} cannot be removed because it is not known which etcd endpoints the API servers use",
-		Unblock: "check status.nodeStatuses in `oc get kubeapiserver cluster -o yaml`", DegradedAfter: 60 * time.Minute},
+		Unblock: "check status.nodeStatuses in `oc get kubeapiserver cluster -o yaml`, and the EtcdMembersControllerDegraded " +
+			"condition for pods that could not be read", DegradedAfter: 60 * time.Minute},
 	{Reason: WaitingForAPIServer, Rule: R6_2, Group: "Membership: removals that wait",
 		Message: "{subject} cannot be removed until the API server on {other} uses {need} of the remaining voters (it uses {have})",
 		Unblock: "wait for the kube-apiserver rollout on node {other}; check it with `oc get clusteroperator kube-apiserver`", DegradedAfter: 60 * time.Minute},
+	{Reason: WaitingForAPIServerPod, Rule: R6_2, Group: "Membership: removals that wait",
+		Message: "{subject} cannot be removed until {other} is known to use {need} of the remaining voters (it uses {have})",
+		Unblock: "wait for the rollout of its Deployment; if none begins, repair the operator that " +
+			"`oc get clusteroperator openshift-apiserver authentication` reports", DegradedAfter: 60 * time.Minute},
+	{Reason: APIServerRolloutWaitsForNode, Rule: R6_2, Group: "Membership: removals that wait",
+		Message: "{subject} cannot be removed until {need} of the remaining voters (so far {have}) are known to {other}",
+		Unblock: "if the rollout is waiting for a drain, let that finish, and check `oc get pdb -A`; if that node is only cordoned, " +
+			"uncordon it; if it does not recover, see docs/troubleshooting.md#a-removal-waits-for-an-api-server", DegradedAfter: 60 * time.Minute},
+	{Reason: APIServerNeedsLeavingMember, Rule: R6_2, Group: "Membership: removals that wait",
+		Message: "{subject} cannot be removed because {other} is not known to use any other voter, and its rollout is waiting for " +
+			"the node of {subject}",
+		Unblock: "if that node is only cordoned, uncordon it; if it does not recover, the rollout continues once its Node object is gone; " +
+			"see docs/troubleshooting.md#a-removal-waits-for-an-api-server", DegradedAfter: 10 * time.Minute},
 	{Reason: NoHealthyQuorum, Rule: R6_1, Group: "Membership: removals that wait",
 		Message: "{subject} cannot be removed without quorum: {have} voters are healthy, and {need} are needed",
 		Unblock: "bring voters back until {need} are healthy; if that is impossible, see docs/restore.md", DegradedAfter: 10 * time.Minute},
@@ -917,6 +935,9 @@ var Entries = []Entry{
 		Message: "the deletion of Machine {subject} is no longer blocked by etcd, but the Machine API does not drain a second " +
 			"control-plane node while node {other} is cordoned",
 		Unblock: "when the maintenance is finished, run `oc adm uncordon {other}`"},
+	{Reason: MachineHeldByOtherDrain, Rule: R9_5, Group: "Hooks",
+		Message: "the deletion of Machine {subject} is no longer blocked by etcd, but the Machine API first finishes the drain of node {other}",
+		Unblock: "if that drain hangs, check `oc get pdb -A`, and see docs/troubleshooting.md#a-machine-is-stuck-in-deleting"},
 	{Reason: MachineAPINotFunctional, Rule: R2_3, Group: "Hooks",
 		Message: "the Machine API does not manage this control plane, so Machine {subject} is left unchanged",
 		Unblock: Nothing},

@@ -25,7 +25,8 @@ const (
 var passing = []reason.Reason{
 	reason.WaitingToConfirmMemberIsDead, reason.WaitingForInstall, reason.WaitingForAPIServer,
 	reason.WaitingForEndpoints, reason.WaitingForAnotherChange, reason.WaitingForDefragmentation,
-	reason.WaitingForLeaderMove,
+	reason.WaitingForLeaderMove, reason.WaitingForAPIServerPod, reason.APIServerRolloutWaitsForNode,
+	reason.APIServerNeedsLeavingMember,
 }
 
 // Unfit says why no Machine of a cluster can be replaced now; the text is empty if one may.
@@ -152,7 +153,7 @@ func migration(m *facts.Machine) string {
 // outOfTurn objects to taking a healthy voter away while the control plane changes in another way.
 func (c *choice) outOfTurn(fresh *facts.Machine) string {
 	for _, m := range c.SortedMachines {
-		if m != c.old && leaves(c.View, m) {
+		if m != c.old && leaves(c.View, m) && !c.othersWaitForOld() {
 			return fmt.Sprintf("Machine %s is being replaced; finish that first with `oc etcd replace %[1]s`", m.Name)
 		}
 	}
@@ -170,4 +171,15 @@ func (c *choice) outOfTurn(fresh *facts.Machine) string {
 			desired, len(c.Machines), c.old.Name, scale)
 	}
 	return ""
+}
+
+// othersWaitForOld reports whether another replacement may not finish while the old node is there. The pods on a lost node
+// use up the budgets of the API servers, so no other drain ends. A rollout that is stuck on it holds up other removals.
+func (c *choice) othersWaitForOld() bool {
+	node := c.old.NodeRef
+	stuck := slices.ContainsFunc(c.APIServerNodes, func(s facts.APIServerNode) bool { return s.Node == node && s.Target != nil }) ||
+		slices.ContainsFunc(c.APIServerPods, func(p facts.APIServerPod) bool { return p.Stuck && p.Node == node })
+	return c.Node(node).Lost() || stuck && slices.ContainsFunc(decide.About(*c.Snapshot).Membership.Refused, func(r membership.Refusal) bool {
+		return r.Reason == reason.APIServerRolloutWaitsForNode || r.Reason == reason.WaitingForAPIServer
+	})
 }

@@ -308,3 +308,24 @@ func harmOf(in Input, step Step) string {
 	}
 	return ""
 }
+
+func TestANodeThatHoldsUpAnotherReplacementDoesNotWaitForItsTurn(t *testing.T) {
+	var (
+		replacingB = all(ft.Voter(ft.D), ft.Deleting(ft.B))
+		installing = ft.APIServer(ft.A, func(s *facts.APIServerNode) { s.Target = new(*s) })
+		behind     = ft.APIServer(ft.C, func(s *facts.APIServerNode) { s.EtcdServers = s.EtcdServers[1:3] })
+	)
+	for name, test := range map[string]struct {
+		edit ft.Edit
+		want Action
+	}{
+		"it is lost":                           {ft.Node(ft.A, func(n *facts.Node) { n.Ready = facts.False }), Create},
+		"the removal waits for its API server": {all(installing, behind), Create},
+		"the removal does not wait":            {installing, Blocked},
+		"the removal waits for another node":   {behind, Blocked},
+	} {
+		if got := Next(input(false, replacingB, test.edit)); got.Action != test.want {
+			t.Errorf("%s: got %+v, want %s", name, got, test.want)
+		}
+	}
+}

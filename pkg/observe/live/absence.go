@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/tools/pager"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/aggregated"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -26,7 +27,7 @@ const (
 	pageSize = 250
 )
 
-// readConfigs reads the configurations that API servers run, each once (rule R6.2).
+// readConfigs reads the configurations that API servers run or install, each once (rule R6.2).
 func (l *observation) readConfigs(ctx context.Context) {
 	if !l.Objects.KubeAPIServer.Exists.Holds() {
 		return
@@ -35,9 +36,13 @@ func (l *observation) readConfigs(ctx context.Context) {
 	defer cancel()
 	running := map[string]*corev1.ConfigMap{}
 	all := facts.True
+	var revisions []int32
 	for _, status := range l.Objects.KubeAPIServer.Value.Status.NodeStatuses {
-		name := "config-" + strconv.Itoa(int(status.CurrentRevision))
-		if _, done := running[name]; done || status.CurrentRevision == 0 {
+		revisions = append(revisions, status.CurrentRevision, status.TargetRevision)
+	}
+	for _, revision := range revisions {
+		name := "config-" + strconv.Itoa(int(revision))
+		if _, done := running[name]; done || revision == 0 {
 			continue
 		}
 		config := l.configs[name]
@@ -57,6 +62,38 @@ func (l *observation) readConfigs(ctx context.Context) {
 	l.Objects.APIServerConfigs.Complete = all
 	for _, config := range running {
 		l.Objects.APIServerConfigs.Items = append(l.Objects.APIServerConfigs.Items, *config)
+	}
+}
+
+// readAPIServerPods lists the pods of the API servers that Deployments run. Only the removal of a member asks for them
+// (rule R6.2), so they are not watched: while a Machine is deleting, passes come often enough.
+func (l *observation) readAPIServerPods(ctx context.Context) {
+	if !slices.ContainsFunc(l.Objects.ControlPlaneMachines(), func(m machinev1beta1.Machine) bool { return m.DeletionTimestamp != nil }) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	all := observe.Listed[corev1.Pod](nil)
+	for _, namespace := range aggregated.Namespaces {
+		pods, err := l.Kubernetes.CoreV1().Pods(namespace).List(ctx, byLabel(aggregated.Selector))
+		if err != nil {
+			l.report(fmt.Errorf("list the pods of the API server in %s: %w", namespace, err))
+			all.Complete = facts.Unknown
+			continue
+		}
+		all.Items = append(all.Items, pods.Items...)
+	}
+	l.Objects.APIServerPods = &all
+}
+
+// readAPIServerConfig reads the cache of openshift-apiserver's configuration. In an installation or upgrade its Role comes
+// after this operator is done, so a failure is a fault only if a removal asks for the endpoints of a pod.
+func (l *observation) readAPIServerConfig() {
+	faults := l.Faults
+	l.Objects.OpenShiftAPIServerConfig = single(l, l.apiServerConfig)
+	pods := l.Objects.APIServerPods
+	if pods == nil || !slices.ContainsFunc(pods.Items, func(p corev1.Pod) bool { return p.Namespace == aggregated.ConfigNamespace }) {
+		l.Faults = faults
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/aggregated"
 )
 
 const (
@@ -229,7 +230,8 @@ func (c *cached[T]) selecting(options metav1.ListOptions) metav1.ListOptions {
 
 // trim drops what nobody reads before an object is kept, such as the longest lists of a Node.
 func trim(item any) (any, error) {
-	if object, ok := item.(metav1.Object); ok {
+	// The managed fields of openshift-apiserver's configuration say when it was written.
+	if object, ok := item.(metav1.Object); ok && object.GetNamespace() != aggregated.ConfigNamespace {
 		object.SetManagedFields(nil)
 	}
 	if n, ok := item.(*corev1.Node); ok {

@@ -47,6 +47,8 @@ func (o *Observer) Observe(ctx context.Context) observe.Observation {
 // readBeyondCaches reads what caches do not hold and something in them asks for.
 func (l *observation) readBeyondCaches(ctx context.Context) {
 	l.readConfigs(ctx)
+	l.readAPIServerPods(ctx)
+	l.readAPIServerConfig()
 	l.readMissingNodes(ctx)
 	l.readOthers(ctx)
 }

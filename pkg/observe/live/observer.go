@@ -86,6 +86,7 @@ func (o *Observer) Start(ctx context.Context) {
 // pass made before that is safe, but reports that everything is unknown.
 func (o *Observer) WaitForCaches(ctx context.Context) {
 	_ = wait.PollUntilContextCancel(ctx, 50*time.Millisecond, true, func(context.Context) (bool, error) {
-		return !slices.ContainsFunc(o.all, func(c anyCache) bool { return !c.known() }), nil
+		// The Role for the configuration of openshift-apiserver may come much later.
+		return !slices.ContainsFunc(o.all, func(c anyCache) bool { return c != o.apiServerConfig && !c.known() }), nil
 	})
 }

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/aggregated"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -40,6 +41,7 @@ type caches struct {
 	nodes                  []*cached[corev1.Node]
 	bootstrap, endpoints   *cached[corev1.ConfigMap]
 	openCalls, members     *cached[corev1.ConfigMap]
+	apiServerConfig        *cached[corev1.ConfigMap]
 	pods                   *cached[corev1.Pod]
 	budget                 *cached[policyv1.PodDisruptionBudget]
 	etcdBackups            *cached[operatorv1alpha1.EtcdBackup]
@@ -81,9 +83,9 @@ func (o *Observer) newCaches() caches {
 		})
 	c.kubeAPIServer = newCached(o, &c, "KubeAPIServer cluster", operatorv1.GroupVersion.WithResource("kubeapiservers"), byName("cluster"),
 		operator.KubeAPIServers(), func(k *operatorv1.KubeAPIServer) any {
-			revisions := map[string]int32{}
+			revisions := map[string][2]int32{}
 			for _, status := range k.Status.NodeStatuses {
-				revisions[status.NodeName] = status.CurrentRevision
+				revisions[status.NodeName] = [2]int32{status.CurrentRevision, status.TargetRevision}
 			}
 			return revisions
 		})
@@ -115,6 +117,8 @@ func (o *Observer) newCaches() caches {
 		core.ConfigMaps(etcdNamespace), func(m *corev1.ConfigMap) any { return [...]any{m.Data, m.Annotations[bootstrapAddress]} })
 	c.openCalls = newCached(o, &c, "ConfigMap "+observe.OpenCallsName, corev1.SchemeGroupVersion.WithResource("configmaps"),
 		byName(observe.OpenCallsName), core.ConfigMaps(etcdNamespace), func(m *corev1.ConfigMap) any { return m.Data })
+	c.apiServerConfig = newCached(o, &c, "ConfigMap config in "+aggregated.ConfigNamespace, corev1.SchemeGroupVersion.WithResource("configmaps"),
+		byName(aggregated.ConfigName), core.ConfigMaps(aggregated.ConfigNamespace), func(m *corev1.ConfigMap) any { return m.Data })
 	c.pods = newCached(o, &c, "pods of etcd, its guards and installers", corev1.SchemeGroupVersion.WithResource("pods"), byLabel("app in (etcd,guard,installer)"),
 		core.Pods(etcdNamespace), func(p *corev1.Pod) any {
 			// A pod of etcd is read together with its Node, an installer pod with the status of its Node.
@@ -129,7 +133,7 @@ func (o *Observer) newCaches() caches {
 			return o.factsOf(observe.Objects{Budget: observe.Found(b)})
 		})
 	c.clusterVersion.steady, c.infrastructure.steady, c.network.steady, c.clusterOperator.steady = true, true, true, true
-	c.kubeAPIServer.steady, c.controlPlaneMachineSet.steady, c.bootstrap.steady = true, true, true
+	c.kubeAPIServer.steady, c.controlPlaneMachineSet.steady, c.bootstrap.steady, c.apiServerConfig.steady = true, true, true, true
 	// No decision rests on what follows, so nobody reads it live.
 	c.judged = c.all
 	c.members = newCached(o, &c, "ConfigMap "+observe.MembersConfigMap, corev1.SchemeGroupVersion.WithResource("configmaps"),

@@ -75,6 +75,10 @@ var resources = []struct {
 	{leaseFile, leasePath, polled},
 	{"namespaces/openshift-kube-apiserver/core/configmaps.json",
 		"/api/v1/namespaces/openshift-kube-apiserver/configmaps", polled},
+	{"namespaces/openshift-apiserver/core/configmaps.json",
+		"/api/v1/namespaces/openshift-apiserver/configmaps?fieldSelector=metadata.name=config", polled},
+	{"namespaces/openshift-apiserver/core/pods.json", "/api/v1/namespaces/openshift-apiserver/pods", polled},
+	{"namespaces/openshift-oauth-apiserver/core/pods.json", "/api/v1/namespaces/openshift-oauth-apiserver/pods", polled},
 	{"namespaces/kube-system/core/configmaps.json", "/api/v1/namespaces/kube-system/configmaps", polled},
 }
 

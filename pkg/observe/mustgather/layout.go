@@ -48,6 +48,9 @@ var places = []place{
 	{"ConfigMap etcd-endpoints", "namespaces/openshift-etcd/core/configmaps"},
 	{"ConfigMap bootstrap", "namespaces/kube-system/core/configmaps"},
 	{"ConfigMap config", "namespaces/openshift-kube-apiserver/core/configmaps"},
+	{apiServerPods, "namespaces/openshift-apiserver/core/pods"},
+	{apiServerPods, "namespaces/openshift-oauth-apiserver/core/pods"},
+	{apiServerConfig, "namespaces/openshift-apiserver/core/configmaps"},
 	{"PodDisruptionBudget", "namespaces/openshift-etcd/policy/poddisruptionbudgets"},
 	{otherBudgets, "namespaces/*/policy/poddisruptionbudgets"},
 	{memberList, "etcd_info/member_list"},
@@ -133,11 +136,15 @@ const (
 	notRead = "not read"
 
 	clusterAPIMachines = "Cluster API Machine"
+	apiServerPods      = "pods of API servers"
+	apiServerConfig    = "configuration of openshift-apiserver"
 )
 
-// decisive reports whether the operator's decisions rest on a part.
+// decisive reports whether the operator's decisions rest on a part. A cluster need not have the API servers that
+// Deployments run, and only the removal of a healthy voter asks for them.
 func decisive(part string) bool {
-	return !slices.Contains([]string{otherBudgets, operatorPods, operatorLeases, secrets, alerts, logs, objectCounts, metrics, csrs}, part)
+	return !slices.Contains([]string{otherBudgets, operatorPods, operatorLeases, secrets, alerts, logs, objectCounts, metrics, csrs,
+		apiServerPods, apiServerConfig}, part)
 }
 
 func ofEtcdctl(part string) bool {

@@ -56,6 +56,7 @@ func neededOf(at location, text []byte) []byte {
 		"ConfigMap etcd-endpoints": strings.HasPrefix(m.Name, "etcd-") || m.Name == "cluster-config-v1",
 		"ConfigMap bootstrap":      m.Name == "bootstrap" || m.Name == "cluster-config-v1",
 		"ConfigMap config":         strings.HasPrefix(m.Name, "config"),
+		apiServerConfig:            m.Name == "config",
 		secrets:                    bytes.Contains(text, []byte(`"tls.crt"`)) || bytes.Contains(text, []byte("certificate-not-after")),
 	}[at.part]; filtered && !wanted {
 		return nil

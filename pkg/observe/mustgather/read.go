@@ -27,6 +27,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/unpack"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/aggregated"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -342,6 +343,11 @@ func (g *gathering) objects() observe.Objects {
 		b.Generation = b.Status.ObservedGeneration
 	}
 	o.APIServerConfigs = list(g, "ConfigMap config", decode[corev1.ConfigMap](g, "ConfigMap config"))
+	if !g.absent(apiServerPods) {
+		pods := slices.DeleteFunc(decode[corev1.Pod](g, apiServerPods), func(p corev1.Pod) bool { return !aggregated.IsServer(&p) })
+		o.APIServerPods = new(list(g, apiServerPods, pods))
+	}
+	o.OpenShiftAPIServerConfig = object[corev1.ConfigMap](g, apiServerConfig, aggregated.ConfigName)
 	o.Pods = list(g, "Pod", decode[corev1.Pod](g, "Pod"))
 	if g.layout == insights {
 		o.Pods.Complete = facts.Unknown

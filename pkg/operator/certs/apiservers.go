@@ -3,16 +3,15 @@ package certs
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/openshift/library-go/pkg/operator/resource/resourcehash"
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/certificates"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/aggregated"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -22,13 +21,12 @@ const (
 	apiServerBundle = "etcd-serving-ca"
 	clientSecret    = "etcd-client"
 
-	// hashAnnotation begins the annotations with which operators of Deployments have pods begin anew when a file of theirs changes.
-	hashAnnotation = "operator.openshift.io/dep-"
+	hashAnnotation = aggregated.HashAnnotation
 )
 
 // deployedAPIServers are the namespaces of API servers that a Deployment runs. Their operators copy the bundle and the client's
 // certificate there, under the same names.
-var deployedAPIServers = []string{"openshift-apiserver", "openshift-oauth-apiserver"}
+var deployedAPIServers = aggregated.Namespaces
 
 func (r *reconciler) readAPIServers(ctx context.Context, j *judged, p *pass.Pass) {
 	if !p.Objects.KubeAPIServer.Exists.Holds() {
@@ -64,10 +62,7 @@ func (r *reconciler) deployedAPIServers(ctx context.Context) (all []certificates
 		if err != nil {
 			return nil, fmt.Errorf("read Deployment apiserver in %s: %w", in, err)
 		}
-		// With users of another identity provider there is one that has nothing to do with etcd.
-		if !slices.ContainsFunc(deployment.Spec.Template.Spec.Volumes, func(v corev1.Volume) bool {
-			return v.ConfigMap != nil && v.ConfigMap.Name == apiServerBundle
-		}) {
+		if !aggregated.UsesEtcd(&deployment.Spec.Template.Spec) {
 			continue
 		}
 		known := certificates.APIServer{Name: "Deployment apiserver in " + in}

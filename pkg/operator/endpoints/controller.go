@@ -14,6 +14,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/aggregated"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -44,6 +45,8 @@ func New(o *pass.Operator, configMaps corev1client.ConfigMapsGetter) pass.Contro
 }
 
 func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
+	// This comes first: new endpoints make openshift-apiserver's operator overwrite the configuration.
+	r.Fail(c.recordAPIServerConfig(ctx, p))
 	if !p.Snapshot.MemberList.Holds() {
 		r.Findings = pass.Say(reason.Finding{Reason: reason.MemberListUnknown})
 		return r
@@ -95,6 +98,31 @@ func (c *controller) ensure(ctx context.Context, p *pass.Pass) (wrote bool, err 
 		}
 		return addresses(list.Members, leaves)
 	})
+}
+
+// recordAPIServerConfig notes which etcd endpoints the present configuration of openshift-apiserver has, for the time
+// when only old pods still use it (rule R6.2).
+func (c *controller) recordAPIServerConfig(ctx context.Context, p *pass.Pass) error {
+	seen, config := p.Objects.Endpoints.Value, p.Objects.OpenShiftAPIServerConfig.Value
+	if _, isNew := aggregated.NewHistory(seen, config); !isNew || seen == nil {
+		return nil
+	}
+	live, err := c.configMaps.Get(ctx, configMap, metav1.GetOptions{})
+	if err != nil {
+		return fmt.Errorf("read ConfigMap %s: %w", configMap, err)
+	}
+	history, isNew := aggregated.NewHistory(live, config)
+	if !isNew {
+		return nil
+	}
+	if err := c.MayWrite(ctx); err != nil {
+		return err
+	}
+	metav1.SetMetaDataAnnotation(&live.ObjectMeta, aggregated.HistoryAnnotation, history.String())
+	if _, err := c.configMaps.Update(ctx, live, metav1.UpdateOptions{FieldManager: Name}); err != nil {
+		return fmt.Errorf("write annotation %s of ConfigMap %s: %w", aggregated.HistoryAnnotation, configMap, err)
+	}
+	return nil
 }
 
 // forgetBootstrap removes the address of the bootstrap member once that is gone. API servers would go on asking there.

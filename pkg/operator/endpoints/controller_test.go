@@ -32,6 +32,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/aggregated"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass/passtest"
@@ -571,4 +572,20 @@ func TestAddresses(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTheConfigurationOfOpenShiftAPIServerIsRecordedOnce(t *testing.T) {
+	run(t, operatorv1.Managed, func(h *harness) {
+		for _, host := range []string{"192.0.2.1", "192.0.2.2", "192.0.2.2"} {
+			p := h.observe()
+			p.Objects.OpenShiftAPIServerConfig = observe.Found(&corev1.ConfigMap{
+				Data: map[string]string{"config.yaml": `{"storageConfig":{"urls":["https://` + host + `:2379"]}}`},
+			})
+			h.sync(p)
+		}
+		history, _ := aggregated.NewHistory(h.live(), nil)
+		if len(history) != 2 || history[0].URLs[0] != "https://192.0.2.1:2379" || h.writes() != 2 {
+			h.Errorf("recorded %v in %d writes", history, h.writes())
+		}
+	})
 }

@@ -65,6 +65,9 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 		if v.Action != hook.None {
 			r.Fail(c.carryOut(ctx, p, v, &r))
 		}
+		if v.Cordon != "" && c.dynamic != nil {
+			r.Fail(c.cordonLostNode(ctx, p, v))
+		}
 	}
 	r.Next = c.strips.nextWrite(p.Snapshot.ObservedAt)
 	if slices.ContainsFunc(p.Hooks.Machines, func(v hook.Verdict) bool { return v.Drain != "" }) {
@@ -133,7 +136,8 @@ func outdated(err error) bool {
 // confirmed returns the Machine of a verdict as it was read live, or nil if the same is not to be done with it any more.
 func confirmed(now *pass.Pass, decided hook.Verdict) *machinev1beta1.Machine {
 	if !slices.ContainsFunc(now.Hooks.Machines, func(v hook.Verdict) bool {
-		return v.Machine == decided.Machine && v.UID == decided.UID && v.Action == decided.Action && v.Drain == decided.Drain
+		return v.Machine == decided.Machine && v.UID == decided.UID && v.Action == decided.Action &&
+			v.Drain == decided.Drain && v.Cordon == decided.Cordon
 	}) {
 		return nil
 	}
@@ -167,7 +171,7 @@ func progress(p *pass.Pass) []reason.Finding {
 	for _, v := range p.Hooks.Machines {
 		switch f := decide.OfMachine(view, v); f.Reason {
 		case reason.RemovingHook, reason.DrainingNode, reason.HostedMemberUnknown,
-			reason.MachineHeldByAnotherHook, reason.MachineHeldByCordonedNode:
+			reason.MachineHeldByAnotherHook, reason.MachineHeldByCordonedNode, reason.MachineHeldByOtherDrain:
 			all = append(all, f)
 		case reason.MachineMigrating:
 			if v.Refused != hook.None {

@@ -14,7 +14,9 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
 const (
@@ -39,10 +41,8 @@ func (c *controller) drain(ctx context.Context, machine *machinev1beta1.Machine,
 			return false, fmt.Errorf("record the start of the drain on Machine %s: %w", machine.Name, err)
 		}
 	}
-	cordon := []byte(`{"spec":{"unschedulable":true}}`)
-	_, err := c.dynamic.Resource(nodes).Patch(ctx, string(node), types.MergePatchType, cordon, metav1.PatchOptions{FieldManager: Name})
-	if err != nil {
-		return false, fmt.Errorf("cordon node %s: %w", node, err)
+	if err := c.cordon(ctx, node); err != nil {
+		return false, err
 	}
 	var onNode corev1.PodList
 	listed, err := c.dynamic.Resource(pods).List(ctx, metav1.ListOptions{FieldSelector: "spec.nodeName=" + string(node)})
@@ -60,6 +60,35 @@ func (c *controller) drain(ctx context.Context, machine *machinev1beta1.Machine,
 		}
 	}
 	return empty, nil
+}
+
+func (c *controller) cordon(ctx context.Context, node facts.NodeName) error {
+	patch := []byte(`{"spec":{"unschedulable":true}}`)
+	_, err := c.dynamic.Resource(nodes).Patch(ctx, string(node), types.MergePatchType, patch, metav1.PatchOptions{FieldManager: Name})
+	if err != nil {
+		return fmt.Errorf("cordon node %s: %w", node, err)
+	}
+	return nil
+}
+
+// cordonLostNode lets the Machine API drain a lost node out of turn (rule R4.12).
+func (c *controller) cordonLostNode(ctx context.Context, p *pass.Pass, decided hook.Verdict) error {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	now, err := c.Confirm(ctx, p)
+	if err != nil {
+		return err
+	}
+	machine := confirmed(now, decided)
+	if machine == nil {
+		return now.WhyNotConfirmed()
+	}
+	if err := c.cordon(ctx, decided.Cordon); err != nil {
+		return err
+	}
+	c.eventOn(machine, corev1.EventTypeNormal, fmt.Sprintf("cordoned node %s, which is not Ready and hosts no member, so that "+
+		"the Machine API drains it without waiting for another cordoned node", decided.Cordon))
+	return nil
 }
 
 // mustLeave reports whether a drain waits for a pod. The operator manages the pods of etcd's namespace itself.

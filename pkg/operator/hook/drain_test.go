@@ -20,6 +20,7 @@ import (
 	clienttesting "k8s.io/client-go/testing"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
@@ -164,5 +165,30 @@ func TestWhatElseDecidesAboutADrain(t *testing.T) {
 			x.machine.Annotations[row.annotation], x.other.Labels = row.value, map[string]string{row.otherLabel: ""}
 			x.round(row.want)
 		})
+	}
+}
+
+func TestALostNodeIsCordonedOnlyIfItIsStillLost(t *testing.T) {
+	for want, ready := range map[string]facts.Fact{"cordon node-a": facts.False, "": facts.True} {
+		x := newDrainBench(t)
+		released := func(ready facts.Fact) []world.Edit {
+			return []world.Edit{world.MemberGone(a), world.Released(a), world.Cordoned(world.B),
+				world.Node(a, func(n *facts.Node) { n.Ready = ready }), world.Facts(func(s *facts.Snapshot) { s.ObservedAt = x.clock.Now() })}
+		}
+		p := pass.Pass{Decisions: decide.About(world.New(released(facts.False)...))}
+		x.live(world.MemberGone(a))
+		x.source.Live = func(*pass.Pass) *pass.Pass {
+			now := pass.Pass{Decisions: decide.About(world.New(released(ready)...))}
+			now.Objects.Etcd = observe.Found(&operatorv1.Etcd{})
+			now.Objects.Machines = observe.Listed([]machinev1beta1.Machine{*machineOf(&now.Snapshot.Machines[0])})
+			return &now
+		}
+		operator := &pass.Operator{Source: &x.source, Etcd: &x.members, Client: x.operator, MachineEvents: &x.events, Clock: x.clock}
+		x.act = pass.Sync(operator, NewWithClusterAPI(operator, x.machines.MachineV1beta1(), x.client, x.strips))
+		x.source.Publish(p)
+		x.sync()
+		if got := strings.Join(x.calls, ", "); got != want {
+			t.Errorf("got %q, want %q; %+v", got, want, x.condition("Degraded"))
+		}
 	}
 }

@@ -49,6 +49,9 @@ objects() {
   fi
   list openshift-etcd-operator core/v1 pods
   list openshift-kube-apiserver core/v1 configmaps
+  list openshift-apiserver core/v1 configmaps
+  list openshift-apiserver core/v1 pods
+  list openshift-oauth-apiserver core/v1 pods
   list kube-system core/v1 configmaps
 }
 

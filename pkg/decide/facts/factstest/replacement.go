@@ -64,7 +64,7 @@ func Replacement(n int) facts.Snapshot {
 			AppliedIndex: appliedIndex, AddressClaimed: facts.True,
 		})
 		s.APIServerNodes = append(s.APIServerNodes, facts.APIServerNode{
-			Node: node.Name, EtcdServersKnown: facts.True, EtcdServers: s.Endpoints,
+			Node: node.Name, Installed: true, EtcdServersKnown: facts.True, EtcdServers: s.Endpoints,
 		})
 		s.Guards = append(s.Guards, facts.Guard{Node: node.Name, Phase: facts.PodRunning, Ready: true})
 	}

@@ -112,7 +112,7 @@ func Waiting(hosts ...Host) Edit {
 		pod.Present, pod.ContainerRunning = facts.True, facts.True
 		Runs(Revision, h)(w)
 		w.APIServerNodes = append(w.APIServerNodes, facts.APIServerNode{
-			Node: h.Node(), EtcdServersKnown: facts.True, EtcdServers: slices.Clone(w.Endpoints),
+			Node: h.Node(), Installed: true, EtcdServersKnown: facts.True, EtcdServers: slices.Clone(w.Endpoints),
 		})
 	})
 }

@@ -422,7 +422,10 @@ func (w *writer) apiServers() {
 		if !server.EtcdServersKnown.Holds() {
 			continue
 		}
-		urls := []string{"https://localhost:2379"}
+		urls := []string{}
+		if server.Localhost {
+			urls = append(urls, "https://localhost:2379")
+		}
 		for _, a := range server.EtcdServers {
 			urls = append(urls, clientURL(a.String()))
 		}
