@@ -46,6 +46,7 @@ func (e *examiner) checkOrder(s *state, t *truth, d *decisions) string {
 	slices.Reverse(snap.Nodes)
 	slices.Reverse(snap.NodeStatuses)
 	slices.Reverse(snap.APIServerNodes)
+	slices.Reverse(snap.APIServerPods)
 	slices.Reverse(snap.Guards)
 	slices.Reverse(snap.Endpoints)
 	slices.Reverse(snap.Links)
@@ -271,27 +272,6 @@ func (e *examiner) replacementWaits(s *state) bool {
 	return slices.ContainsFunc(s.slots[:], func(c slot) bool { return c.machine == live && c.member != voter && c.etcd == running })
 }
 
-// checkAPIServers: an API server on a node that stays has at least one live voter among its endpoints after the removal
-// of a healthy voter.
-func (e *examiner) checkAPIServers(s *state, t *truth, subject int) string {
-	if !e.apiServers || t.seen&bit(subject) == 0 {
-		return ""
-	}
-	var alive uint16
-	for i := range e.slots {
-		if i != subject && t.connected&bit(i) != 0 {
-			alive |= bit(s.addressOf(i))
-		}
-	}
-	for i := range e.slots {
-		c := &s.slots[i]
-		if c.node && c.ready && c.current != noRevision && c.machine != deleting && count(c.apiServer&alive) < min(2, count(alive)) {
-			return "R6.2: the API server on " + letter(i) + " is left with too few endpoints"
-		}
-	}
-	return ""
-}
-
 // permits: the decision lets an install on a node begin or go on.
 func (e *examiner) permits(d *decisions, i int) bool {
 	return slices.ContainsFunc(d.rollout.Install, func(p rollout.NodePermission) bool {
@@ -378,6 +358,9 @@ func (e *examiner) isGoal(s *state, t *truth, d *decisions) bool {
 			return false
 		}
 		if c.target != noRevision && c.member != noMember || c.database != dense {
+			return false
+		}
+		if e.apiServers && (c.apiBroken || c.apiServer != s.endpoints || c.apiPod != s.endpoints) {
 			return false
 		}
 		if c.moved != notMoved || c.open != 0 || c.unreached != 0 && e.fate != linkStays {

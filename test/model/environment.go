@@ -14,6 +14,7 @@ func (w *world) environmentMoves(s *state, t *truth, d *decisions, out []step) [
 		}
 		out = w.hostMoves(s, t, i, out)
 		out = w.machineControllerMoves(s, t, i, out)
+		out = w.apiServerMoves(s, d, i, out)
 		out = w.migrationMoves(s, i, out)
 		out = w.upkeepMoves(s, i, out)
 		out = w.databaseMoves(s, i, out)
@@ -136,9 +137,6 @@ func (w *world) hostMoves(s *state, t *truth, i int, out []step) []step {
 	if c.cut != notCut && c.cut != withoutData {
 		out = w.step(s, out, cutHeals, i, func(n *state) { n.slots[i].cut = notCut })
 	}
-	if w.apiServers && c.node && c.ready && c.current != noRevision && c.apiServer != s.endpoints {
-		out = w.step(s, out, apiServerRolls, i, func(n *state) { n.slots[i].apiServer = n.endpoints })
-	}
 	return out
 }
 
@@ -178,10 +176,10 @@ func (w *world) machineControllerMoves(s *state, t *truth, i int, out []step) []
 	}
 	// Without nodeRef, or excluded, a Machine is not drained at all.
 	undrained := !c.linked || c.excluded || c.api == clusterAPIRules
-	if !undrained && c.drain == notDraining && c.node {
+	if !undrained && c.drain == notDraining && c.node && w.drainMayBegin(s, i) {
 		out = w.step(s, out, drainBegins, i, func(n *state) { n.slots[i].drain = drainEvicts })
 	}
-	if c.drain == drainEvicts && c.node {
+	if c.drain == drainEvicts && c.node && w.podMayBeEvicted(s, i) {
 		if next := *s; next.evict(i) {
 			out = w.step(s, out, drainEvictsGuard, i, func(n *state) {
 				n.drainPasses(i)
@@ -263,7 +261,7 @@ func (s *state) evict(i int) bool {
 // drainPasses is a drain that gets the node free of its guard.
 func (s *state) drainPasses(i int) {
 	s.evict(i)
-	s.slots[i].granted = true
+	s.slots[i].granted, s.slots[i].apiPod = true, 0
 }
 
 // asked reports whether evicting the guard on a node asks the budget at all.
@@ -275,7 +273,7 @@ func (s *state) asked(i int) bool {
 // upkeepMoves: another component works on the node.
 func (w *world) upkeepMoves(s *state, i int, out []step) []step {
 	c := &s.slots[i]
-	if c.upkeep == upkeepEvicts {
+	if c.upkeep == upkeepEvicts && w.podMayBeEvicted(s, i) {
 		if next := *s; next.evict(i) {
 			out = w.step(s, out, upkeepEvictsGuard, i, func(n *state) {
 				n.drainPasses(i)
@@ -295,7 +293,7 @@ func (w *world) upkeepMoves(s *state, i int, out []step) []step {
 			}
 		})
 	}
-	insists := w.fate == linkStays && c.upkeep == upkeepEvicts && w.cutOff(s, i) != 0
+	insists := c.upkeep == upkeepEvicts && (w.apiServers && w.onlyPlanned(s) || w.fate == linkStays && w.cutOff(s, i) != 0)
 	if c.upkeep != noUpkeep && c.host != rebooting && !insists {
 		out = w.step(s, out, upkeepEnds, i, func(n *state) { n.slots[i].upkeep = noUpkeep })
 	}

@@ -38,6 +38,7 @@ const (
 	takeover
 	newAddress
 	followedAdvice
+	brokenAPIServer
 	blinding
 	faultKinds
 )
@@ -80,6 +81,7 @@ var faultNames = [faultKinds]string{
 	takeover:           "takeovers",
 	newAddress:         "new addresses",
 	followedAdvice:     "last resorts",
+	brokenAPIServer:    "broken API servers",
 	blinding:           "unreadable facts",
 }
 

@@ -18,7 +18,7 @@ import (
 // TestTheWorldsOfFaultsAreSound: what finds a fault must not find one where there is none, so each world in which one is
 // looked for is part of one that TestModel explores with the real cores.
 func TestTheWorldsOfFaultsAreSound(t *testing.T) {
-	for _, fault := range slices.Concat(earlierFaults, faultsBeforeTheGate, faultsOfTakeovers) {
+	for _, fault := range slices.Concat(earlierFaults, faultsBeforeTheGate, faultsOfTakeovers, faultsOfAPIServers) {
 		small := fault.world()
 		if !slices.ContainsFunc(defaultWorlds(), func(w *world) bool { return w.contains(small) }) {
 			t.Errorf("no world of TestModel contains the one of %q: %s", fault.name, small.grants())
@@ -43,7 +43,7 @@ func (w *world) contains(smaller *world) bool {
 // TestFaultsAreFound puts faults of earlier wordings of the rules back, one at a time, and wants each to be found in a
 // small world. One that is not found means that the model is too weak.
 func TestFaultsAreFound(t *testing.T) {
-	findEach(t, slices.Concat(earlierFaults, faultsBeforeTheGate, faultsOfTakeovers))
+	findEach(t, slices.Concat(earlierFaults, faultsBeforeTheGate, faultsOfTakeovers, faultsOfAPIServers))
 }
 
 // TestChecksCanFail breaks the decisions in ways that no wording of the rules ever had, one for each check that no earlier
@@ -83,7 +83,7 @@ type earlierFault struct {
 // world is the smallest one that finds the fault: three voters, three desired, and room for as many replacements as the
 // granted faults can make necessary.
 func (f *earlierFault) world() *world {
-	replaced := int(max(f.granted[deletion], f.granted[hostDeath], f.granted[kubeletStop]))
+	replaced := int(max(f.granted[deletion], f.granted[hostDeath], f.granted[kubeletStop], f.granted[brokenAPIServer]))
 	w := of(3, 3, f.name, 3+int(f.granted[extraMachine])+replaced, f.granted, f.differ...)
 	w.prompt = !f.lags
 	return w
@@ -652,9 +652,9 @@ var brokenDecisions = []earlierFault{
 		putBack: deciding(func(_ *facts.Snapshot, d *membership.Decision) { d.Refused = nil }),
 	},
 	{
-		name: "API servers are not asked", granted: faults{deletion: 2}, found: "R6.2",
-		differ:  []func(*world){withAPIServers},
-		putBack: seeing(func(s *facts.Snapshot) { s.APIServers = facts.False }),
+		name: "API servers are not asked", granted: faults{deletion: 1}, found: "R6.2",
+		differ:  []func(*world){behind},
+		putBack: seeing(func(s *facts.Snapshot) { s.APIServers, s.APIServerPods = facts.False, nil }),
 	},
 	{
 		name: "leadership stays with the member that is removed", granted: faults{deletion: 1}, found: "R6.7",

@@ -85,6 +85,8 @@ func (w *world) faultsOfHost(s *state, t *truth, i int, out []step) []step {
 		// The member lives on, but its guard turns unready without warning, as if the host died.
 		n.slots[i].kubeletStopped, n.slots[i].fresh = true, c.fresh || failing
 	})
+	out = w.spend(s, out, brokenAPIServer, faultAPIServerBreaks, i, w.apiServers && c.node && !c.apiBroken,
+		func(n *state) { n.slots[i].apiBroken = true })
 	out = w.spend(s, out, memberCrash, faultMemberCrash, i, c.serving() && c.started(), func(n *state) {
 		n.slots[i].etcd, n.slots[i].fresh = restarting, c.fresh || failing
 	})

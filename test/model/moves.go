@@ -30,6 +30,7 @@ const (
 	opStopRestarter
 	opUpdatePeerURL
 	opClaim
+	opCordon
 
 	// Moves of the environment that nobody has to be afraid of.
 	machineAppears
@@ -62,6 +63,8 @@ const (
 	probePeriodPasses
 	cutHeals
 	apiServerRolls
+	apiPodIsReplaced
+	blockingNodeIsDeleted
 	revisionIsCorrected
 	exclusionIsTakenBack
 	foreignHookIsRemoved
@@ -82,6 +85,7 @@ const (
 	faultDeletion
 	faultHostDeath
 	faultKubeletStop
+	faultAPIServerBreaks
 	faultMemberCrash
 	faultOperatorCrash
 	faultHookStrip
@@ -153,6 +157,7 @@ var moveWords = [moveKinds]string{
 	opMakeRestarter:     "operator: make the pod that restarts % at its new address",
 	opStopRestarter:     "operator: delete the pod that restarts %",
 	opUpdatePeerURL:     "operator: update the peer URL of %",
+	opCordon:            "operator: cordon the lost node %",
 	opClaim:             "operator: claim the budget and the guards",
 
 	machineAppears:           "a replacement machine % appears",
@@ -184,7 +189,9 @@ var moveWords = [moveKinds]string{
 	timePasses:               "time passes for %",
 	probePeriodPasses:        "a probe period passes for %",
 	cutHeals:                 "% is reachable again",
-	apiServerRolls:           "the API server on % takes the current etcd-endpoints",
+	apiServerRolls:           "kube-apiserver on % takes the current etcd-endpoints",
+	apiPodIsReplaced:         "the Deployment stops its outdated pod on %",
+	blockingNodeIsDeleted:    "an administrator deletes node %, which blocks a rollout",
 	revisionIsCorrected:      "a person corrects what broke the revision",
 	exclusionIsTakenBack:     "a person takes back that % is excluded from draining",
 	foreignHookIsRemoved:     "the owner of the other hook on machine % removes it",
@@ -204,6 +211,7 @@ var moveWords = [moveKinds]string{
 	faultDeletion:            "a person deletes machine %",
 	faultHostDeath:           "host % dies",
 	faultKubeletStop:         "the kubelet on % stops for good",
+	faultAPIServerBreaks:     "no kube-apiserver gets ready on % any more",
 	faultMemberCrash:         "etcd on % crashes",
 	faultOperatorCrash:       "the operator crashes and starts again",
 	faultHookStrip:           "a person strips the hook from machine %",

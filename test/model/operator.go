@@ -97,6 +97,9 @@ func (w *world) etcdRemoves(s *state, t *truth, i int) bool {
 
 func (w *world) changeHook(s *state, v *hook.Verdict, out []step) []step {
 	i := slotOfMachine(v.Machine)
+	if v.Cordon != "" && w.apiServers {
+		out = w.step(s, out, opCordon, i, func(n *state) { n.slots[slotOfNode(v.Cordon)].cordonedByOperator = true })
+	}
 	switch v.Action {
 	case hook.AddHook:
 		return w.step(s, out, opAddHook, i, func(n *state) { n.slots[i].hook = hookPresent })

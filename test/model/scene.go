@@ -39,6 +39,11 @@ func init() {
 		address := netip.AddrFrom4([4]byte{192, 0, 2, byte(10 + i)})
 		addresses[i] = []netip.Addr{address}
 		peerURLs[i] = []string{"https://" + address.String() + ":2380"}
+		for set := range addressLists {
+			if set&(1<<i) != 0 {
+				addressLists[set] = append(addressLists[set], address)
+			}
+		}
 		address = netip.AddrFrom4([4]byte{192, 0, 2, byte(110 + i)})
 		newAddresses[i], newPeerURLs[i] = []netip.Addr{address}, []string{"https://" + address.String() + ":2380"}
 	}
@@ -64,7 +69,8 @@ type scene struct {
 	guards     [maxSlots]facts.Guard
 	endpoints  [maxSlots]netip.Addr
 	apiServers [maxSlots]facts.APIServerNode
-	servers    [maxSlots][maxSlots]netip.Addr
+	apiTarget  facts.APIServerNode
+	apiPods    [maxSlots]facts.APIServerPod
 	links      []facts.Link
 	calls      []facts.OpenCall
 	snap       facts.Snapshot
@@ -235,24 +241,6 @@ func guardOf(s *state, i int) facts.Guard {
 		g.Phase = "Failed"
 	}
 	return g
-}
-
-func (sc *scene) drawAPIServers(w *world, s *state) {
-	servers := sc.apiServers[:0]
-	for i := range w.slots {
-		c := &s.slots[i]
-		if !c.node || c.current == noRevision {
-			continue
-		}
-		known := sc.servers[i][:0]
-		for j := range w.slots {
-			if c.apiServer&bit(j) != 0 {
-				known = append(known, addresses[j][0])
-			}
-		}
-		servers = append(servers, facts.APIServerNode{Node: nodeNames[i], EtcdServersKnown: facts.True, EtcdServers: known})
-	}
-	sc.snap.APIServerNodes = servers
 }
 
 // blind takes away what cannot be read at the moment.

@@ -44,6 +44,12 @@ type slot struct {
 	moved     moveState
 	relisted  bool
 	restarter restarterState
+	// apiPod is the set of addresses that the Deployment's pod on this node uses for etcd; 0 for no pod. apiTarget: the
+	// installer of kube-apiserver is at this node. apiBroken: no kube-apiserver gets ready there.
+	apiPod               uint16
+	apiTarget, apiBroken bool
+	// cordonedByOperator: see rule R4.12.
+	cordonedByOperator bool
 
 	// What was reported to the API server.
 	node, ready, podReady               bool
@@ -59,7 +65,7 @@ type slot struct {
 	// granted: a drain of this node has been let through, and its guard is not back and ready yet. exposed: its guard ended by
 	// itself, or was never there, and a drain would ask nobody.
 	granted, exposed bool
-	// apiServer is the set of addresses that the API server on this node uses for etcd, as a bit mask over slots.
+	// apiServer is the set of addresses that kube-apiserver on this node uses for etcd, as a bit mask over slots; 0 for none.
 	apiServer uint16
 
 	// down is how long the operator has observed the member unhealthy or unclaimed.
@@ -215,12 +221,12 @@ type shared struct {
 type faults [faultKinds]uint8
 
 // key is a packed state: one word per slot, and the rest after them.
-type key [maxSlots + 6]uint64
+type key [maxSlots + 8]uint64
 
 // stride is how many words a state of so many slots takes.
 func stride(slots int) int {
-	const sharedBits, bitsPerSlot = 38 + lateBits + int(faultKinds)*bitsPerFault, 10 + callBits
-	return slots + (sharedBits+slots*(bitsPerSlot+slots)+63)/64
+	const sharedBits, bitsPerSlot = 38 + lateBits + int(faultKinds)*bitsPerFault, 13 + callBits
+	return slots + (sharedBits+slots*(bitsPerSlot+2*slots)+63)/64
 }
 
 // packer writes small numbers side by side into words.
@@ -366,6 +372,10 @@ func (s *state) pack(slots int, k *key) []uint64 {
 		p.put(uint64(c.restarter), 2)
 		p.put(uint64(c.open), callBits)
 		p.put(uint64(c.unreached), uint(slots))
+		p.put(uint64(c.apiPod), uint(slots))
+		p.flag(c.apiTarget)
+		p.flag(c.apiBroken)
+		p.flag(c.cordonedByOperator)
 		rest.put(p.word, p.shift)
 	}
 	for _, n := range s.left {
@@ -390,6 +400,8 @@ func (s *state) unpack(slots int, words []uint64) {
 		c.database, c.api = databaseState(rest.get(2)), authority(rest.get(2))
 		c.moved, c.relisted, c.restarter = moveState(rest.get(2)), rest.get(1) != 0, restarterState(rest.get(2))
 		c.open, c.unreached = calls(rest.get(callBits)), uint16(rest.get(uint(slots)))
+		c.apiPod, c.apiTarget, c.apiBroken = uint16(rest.get(uint(slots))), rest.get(1) != 0, rest.get(1) != 0
+		c.cordonedByOperator = rest.get(1) != 0
 	}
 	for i := range s.left {
 		s.left[i] = uint8(rest.get(bitsPerFault))

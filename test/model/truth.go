@@ -32,7 +32,9 @@ func (c *slot) serving() bool {
 // kubeletWorks: the host is up and its kubelet reports and acts.
 func (c *slot) kubeletWorks() bool { return c.host == up && !c.kubeletStopped }
 
-func (c *slot) cordoned() bool { return c.node && (c.upkeep != noUpkeep || c.drain != notDraining) }
+func (c *slot) cordoned() bool {
+	return c.node && (c.upkeep != noUpkeep || c.drain != notDraining || c.cordonedByOperator)
+}
 
 func (c *slot) started() bool { return c.member > unstartedLearner }
 
@@ -160,6 +162,7 @@ func (w *world) settle(s *state) {
 		if !c.node {
 			c.ready, c.podReady, c.guardReady, c.guardDeleting, c.guardOld, c.landed, c.bad = false, false, false, false, false, false, false
 			c.upkeep, c.guard, c.current, c.target, c.unreported, c.installer, c.apiServer = noUpkeep, noGuard, noRevision, noRevision, false, noInstaller, 0
+			c.apiPod, c.apiTarget, c.apiBroken, c.cordonedByOperator = 0, false, false, false
 		}
 		if c.host == noHost || c.host == dead {
 			// What has ended for good leaves no trace but what was last reported of it.
@@ -197,6 +200,9 @@ func (w *world) settle(s *state) {
 	}
 	if w.hasLinks() {
 		w.settleLinks(s)
+	}
+	if w.apiServers {
+		w.settleAPIServers(s)
 	}
 	s.settleLate()
 	t := w.truth(s)

@@ -20,8 +20,10 @@ type world struct {
 	topology               facts.Topology
 	// machineAPI: the Machine API is functional; without it hosts come and go by hand.
 	machineAPI bool
-	// apiServers: API servers take their etcd endpoints from revisions of their own.
+	// apiServers: API servers take their etcd endpoints from rollouts of their own; see apiservers.go.
 	apiServers bool
+	// lastVoterKnown: earlier replacements have left them with one voter. Only then may an administrator have to help.
+	lastVoterKnown bool
 	// ordered: the order in which Machines were deleted counts. Elsewhere all deletions have one timestamp, so that the
 	// name decides.
 	ordered bool
@@ -133,7 +135,7 @@ func (w *world) initial() state {
 		}
 		s.endpoints |= bit(i)
 		if w.apiServers {
-			c.apiServer = bit(w.voters) - 1
+			c.apiServer, c.apiPod = bit(w.voters)-1, bit(w.voters)-1
 		}
 	}
 	s.budget, s.observed = true, true

@@ -113,7 +113,7 @@ func twoAreLeft(w *world) {
 
 // defaultWorlds are explored by TestModel.
 func defaultWorlds() []*world {
-	return slices.Concat(gateWorlds(), takeoverWorlds(), sizeWorlds(), migrationWorlds(), []*world{
+	return slices.Concat(gateWorlds(), takeoverWorlds(), sizeWorlds(), migrationWorlds(), apiServerWorlds(), []*world{
 		// Drains by others, revisions, and what can befall a voter beside them.
 		of(3, 3, "drains, revisions, a broken one", 4, faults{upkeep: 2, revisionWish: 2, badRevision: 1}),
 		of(3, 3, "drains, a revision, changed guards", 4, faults{upkeep: 2, revisionWish: 1, guardChange: 1}),
@@ -149,7 +149,6 @@ func defaultWorlds() []*world {
 		of(3, 3, "a deletion and other hooks", 4, faults{deletion: 1, foreignHook: 1, hookTheft: 1}),
 		of(3, 3, "a deletion and a replacement that fails", 4, faults{deletion: 1, failedProvisioning: 1}),
 		of(3, 3, "a deletion and a crash", 4, faults{deletion: 1, memberCrash: 1}),
-		of(3, 3, "a deletion with API servers", 4, faults{deletion: 1}, withAPIServers),
 		of(3, 3, "two deletions in their order", 5, faults{deletion: 2}, prompt, ordered),
 		of(3, 3, "all three machines deleted", 6, faults{deletion: 3}, prompt),
 		of(3, 3, "a surplus voter leaves during drains", 3, faults{upkeep: 2}, surplusLeaves),
@@ -207,7 +206,7 @@ func fullWorlds() []*world {
 		of(5, 5, "five voters, cut links and a revision", 5, faults{linkCut: 2, revisionWish: 1}, prompt),
 		of(5, 5, "five voters, a cut link and a deletion", 6, faults{linkCut: 1, deletion: 1}, prompt),
 		of(5, 5, "five voters, two dead hosts", 6, faults{hostDeath: 2}, prompt),
-		of(3, 3, "a deletion and a drain with API servers", 4, faults{deletion: 1, upkeep: 1}, withAPIServers),
+		of(3, 3, "a deletion and a drain with API servers", 4, faults{deletion: 1, upkeep: 1}, withAPIServers, prompt),
 		of(3, 3, "an extra machine and a dead host", 5, faults{extraMachine: 1, hostDeath: 1}),
 		of(3, 3, "a dead host, a drain and changed guards", 4, faults{hostDeath: 1, upkeep: 1, guardChange: 1}, prompt),
 		of(3, 3, "two deletions", 5, faults{deletion: 2}),

@@ -349,6 +349,27 @@
   - function: pkg/decide/facts.LostForGood
     begin: return false
   breaks: is gone [L1]
+- scenario: rollouts-stuck-on-a-lost-node
+  rule: R6.2
+  about: a rollout is waited for that waits for the leaving node
+  changes:
+  - function: pkg/decide/membership.draft.waitsForRemoval
+    begin: return false
+  breaks: is gone [L1]
+- scenario: rollouts-stuck-on-a-lost-node
+  rule: R4.12
+  about: a lost node is left to wait for a drain that waits for it
+  changes:
+  - function: pkg/decide/hook.waitsForOtherDrain
+    begin: return false
+  breaks: is gone [L1]
+- scenario: api-server-keeps-its-members
+  rule: R6.2
+  about: the pods of openshift-apiserver are not asked
+  changes:
+  - function: pkg/observe.conversion.convertAPIServerPods
+    begin: return
+  breaks: "did not hold all the time"
 - scenario: drain-before-the-new-member
   rule: R7.2
   about: a Machine counts only when it has a node

@@ -17,6 +17,7 @@ steps:
     - |
       set -o pipefail
       oc adm inspect --dest-dir=inspect ns/openshift-etcd ns/openshift-etcd-operator ns/openshift-kube-apiserver ns/kube-system
+      oc adm inspect --dest-dir=inspect ns/openshift-apiserver ns/openshift-oauth-apiserver
       oc adm inspect --dest-dir=inspect clusteroperator/etcd
       oc adm inspect --dest-dir=inspect nodes,clusterversions.config.openshift.io,infrastructures.config.openshift.io,networks.config.openshift.io,etcds.operator.openshift.io,kubeapiservers.operator.openshift.io
       oc adm inspect --dest-dir=inspect -n openshift-etcd-operator leases.coordination.k8s.io

@@ -1,0 +1,25 @@
+name: api-server-keeps-its-members
+about: Two Machines are replaced while the operator of openshift-apiserver is down; the second member stays until its pods have new addresses.
+control-planes: 3
+operator-pod: true
+victims: [first, second]
+load: {clients: 2, writes: 12}
+gone: [$first, $second]
+deadline: 10m
+steps:
+- wait:
+    until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
+    within: 3m
+- run: {command: [kubectl, annotate, -n, openshift-apiserver, deployment/apiserver, lab/unmanaged=true], within: 20s}
+- delete: {machine: $first}
+- create: {machine: master-3, like: $first}
+- wait: {until: not machine("$first").exists, within: 3m}
+- delete: {machine: $second}
+- create: {machine: master-4, like: $second}
+- wait: {until: member("master-4").voter, within: 3m}
+- hold: {that: hostsMember("$second"), for: 20s}
+- expect:
+    condition: {type: ClusterMemberControllerProgressing, status: "True", reason: WaitingForAPIServerPod, contains: openshift-apiserver on node}
+- run: {command: [bash, -c, 'oc-etcd explain | tee log/explain.txt | grep WaitingForAPIServerPod'], within: 1m}
+- run: {command: [kubectl, annotate, -n, openshift-apiserver, deployment/apiserver, lab/unmanaged-], within: 20s}
+- wait: {until: not machine("$second").exists, within: 3m}
