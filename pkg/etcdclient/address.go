@@ -18,11 +18,23 @@ func update(ctx context.Context, conn Conn, id facts.MemberID, peerURL string) e
 	if !ok {
 		return fmt.Errorf("%T: %w", conn, errors.ErrUnsupported)
 	}
+	// Before 3.6.12, etcd lists an updated learner as a voter, and Raft goes on without its vote. A member never becomes
+	// a learner again, so a voter in this list is one whenever the update lands.
+	list, err := conn.List(ctx)
+	if err != nil {
+		return unsent{explainRead(err)}
+	}
+	switch m := list.Find(id); {
+	case m == nil:
+		return unsent{ErrMemberNotFound}
+	case m.Learner:
+		return unsent{explained{ErrRefused, errors.New("a learner must be removed and added again")}}
+	}
 	return updater.Update(ctx, id, peerURL)
 }
 
-// UpdatePeerURL gives a member another peer URL (rule R5.5). It may be asked of that member itself, which stays in the
-// cluster. Errors, besides those of all changes: ErrAlreadyExists, ErrMemberNotFound.
+// UpdatePeerURL gives a voter another peer URL (rule R5.5). It may be asked of that member itself, which stays in the
+// cluster. Errors, besides those of all changes: ErrAlreadyExists, ErrMemberNotFound, and ErrRefused for a learner.
 func (c *Client) UpdatePeerURL(ctx context.Context, change Change, member facts.MemberID, url string) error {
 	what := fmt.Sprintf("update the peer URL of member %s to %s", member, url)
 	return c.change(ctx, what, change, 0, func(ctx context.Context, conn Conn) error { return update(ctx, conn, member, url) })

@@ -57,7 +57,7 @@ var (
 	ErrBadTransferee = errors.New("leadership cannot move to this member")
 	// ErrDatabaseBeingRead: somebody copies or hashes the database of the member that was to be defragmented; nothing was sent.
 	ErrDatabaseBeingRead = errors.New("a backup or a consistency check is reading the database; stop it if it hangs")
-	// ErrRefused: etcd refused the change with a definite answer that none of the others names.
+	// ErrRefused: etcd, or this client before it, refused the change for a reason that none of the others names.
 	ErrRefused = errors.New("etcd refused the change")
 	// ErrOutcomeUnknown: the change was sent and there is no definite answer. It may have been made, or may still be
 	// (rule R10.2).
@@ -170,11 +170,22 @@ func explainRead(err error) error {
 }
 
 // explainWrite gives an error of a change that was sent its meaning.
-func explainWrite(err error) error { return explain(err, ofWrites, ErrOutcomeUnknown) }
+func explainWrite(err error) error {
+	if before, is := errors.AsType[unsent](err); is {
+		return before.error
+	}
+	return explain(err, ofWrites, ErrOutcomeUnknown)
+}
+
+// unsent is an error that has its meaning already, and that kept a change from being sent.
+type unsent struct{ error }
+
+func (e unsent) Unwrap() error { return e.error }
 
 // isSilence reports whether an error leaves it open whether there is anybody at the other end: etcd did not answer, and
 // it was not the caller who gave up.
 func isSilence(err error) bool {
 	var answer rpctypes.EtcdError
-	return !errors.As(err, &answer) && !errors.Is(err, context.Canceled) && !errors.Is(err, ErrSetChanged) && !errors.Is(err, ErrDatabaseBeingRead)
+	return !errors.As(err, &answer) && !errors.Is(err, context.Canceled) && !errors.Is(err, ErrSetChanged) &&
+		!errors.Is(err, ErrDatabaseBeingRead) && !errors.Is(err, ErrRefused) && !errors.Is(err, ErrMemberNotFound)
 }

@@ -36,6 +36,7 @@ var cases = []contractCase{
 	{name: "one learner too many", spec: Options{MaxLearners: 1}, run: tooManyLearners},
 	{name: "a peer URL is used once and is an address of a host", run: peerURLs},
 	{name: "a peer URL is updated, but not to that of another member", run: updatedPeerURL},
+	{name: "a learner is not updated, since etcd before 3.6.12 would list it as a voter that has no vote", spec: Options{Voters: 1}, run: updatedLearner},
 	{name: "a member that does not exist and one that votes already", run: wrongSubjects},
 	{name: "a removal that breaks quorum is refused and that of the dead voter is not", run: removalBreakingQuorum},
 	{name: "a change is asked of another started voter than its subject", run: misdirected},
@@ -374,6 +375,39 @@ func updatedPeerURL(s *suite) {
 		}
 		return s.again(update(leader, provisional))
 	})
+}
+
+func updatedLearner(s *suite) {
+	voter, _ := s.roles(s.list())
+	learner := s.startLearner(voter)
+	list := s.list()
+	url, endpoint := find(list, learner).PeerURLs[0], find(list, voter).ClientURLs[0]
+	s.want(etcdclient.ErrRefused, func() error { return s.client.UpdatePeerURL(s.Context(), s.through(list, voter), learner, url) })
+	s.want(etcdclient.ErrRefused, func() error { return s.client.UpdatePeerURLAt(s.Context(), endpoint, learner, url) })
+	s.wantSame(list)
+
+	// What `etcdctl member update` does.
+	conn, err := s.Dial([]string{endpoint}, s.TLS().Load)
+	if err != nil {
+		s.Fatal(err)
+	}
+	defer conn.Close()
+	s.eventually("it is updated", func() error { return conn.(etcdclient.Updater).Update(s.Context(), learner, url) })
+	version := s.served(list, voter)[voter].Status.Version
+	var minor, patch int
+	if _, err := fmt.Sscanf(version, "3.%d.%d", &minor, &patch); err != nil {
+		s.Fatal(err)
+	}
+	fixed := minor > 6 || patch >= 12
+	if got := find(s.list(), learner).Learner; got != fixed {
+		s.Fatalf("etcd %s lists it as a learner: %t", version, got)
+	}
+	if !fixed {
+		s.want(etcdclient.ErrNotLearner, func() error { return s.client.Promote(s.Context(), s.through(s.list(), voter), learner) })
+	}
+	// Two real voters would have no quorum without it.
+	s.Kill(s.T, learner)
+	s.remove(voter, learner)
 }
 
 func wrongSubjects(s *suite) {

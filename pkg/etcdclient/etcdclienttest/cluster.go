@@ -31,7 +31,7 @@ const (
 	maxNoLeader = 3 * electionTimeout
 	// readyPercent is how much of the leader's log a learner must have to be promoted.
 	readyPercent = 0.9
-	version      = "3.6.16"
+	version      = "3.6.5"
 )
 
 // Options are what a cluster is made from, a fake or one of real processes.
@@ -72,14 +72,16 @@ type Cluster struct {
 }
 
 type node struct {
-	name                string
-	peerURLs            []string
-	clientURL           string
-	address             net.IP
-	server              *tls.Config
-	id                  facts.MemberID // 0: no member
-	learner, started    bool
-	running             bool
+	name             string
+	peerURLs         []string
+	clientURL        string
+	address          net.IP
+	server           *tls.Config
+	id               facts.MemberID // 0: no member
+	learner, started bool
+	running          bool
+	// falseVoter: it is listed as a voter, and Raft has it as a learner.
+	falseVoter          bool
 	paused, cut, lagged bool
 	// process counts starts: connections belong to one process.
 	process int
@@ -366,6 +368,7 @@ func (c *Cluster) place(peerURLs ...string) *node {
 func (c *Cluster) join(n *node, learner bool) {
 	h := fnv.New64a()
 	fmt.Fprint(h, n.peerURLs, len(c.ids))
+	n.falseVoter = false
 	n.id, n.learner, n.started, n.match, n.sees = facts.MemberID(h.Sum64()), learner, false, 0, 0
 	n.running, n.paused, n.cut, n.lagged = false, false, false, false
 	c.ids[n.id] = n
@@ -392,8 +395,11 @@ func (c *Cluster) count(is func(*node) bool) int {
 
 func (c *Cluster) voters() int { return c.count(func(n *node) bool { return !n.learner }) }
 
+// votes is what Raft goes by. etcd's own checks go by the member list.
+func (n *node) votes() bool { return !n.learner && !n.falseVoter }
+
 func (c *Cluster) hasQuorum() bool {
-	return c.count(func(n *node) bool { return !n.learner && n.reachable() }) >= facts.Quorum(c.voters())
+	return c.count(func(n *node) bool { return n.votes() && n.reachable() }) >= facts.Quorum(c.count((*node).votes))
 }
 
 func (c *Cluster) canCommit() bool {
@@ -450,7 +456,7 @@ func (c *Cluster) nextLeader() *node {
 	}
 	var best *node
 	for _, n := range c.nodes {
-		if n.reachable() && !n.learner && (best == nil || c.lengthOfLog(n) > c.lengthOfLog(best)) {
+		if n.reachable() && n.votes() && (best == nil || c.lengthOfLog(n) > c.lengthOfLog(best)) {
 			best = n
 		}
 	}

@@ -466,7 +466,8 @@ func (c *conn) Update(ctx context.Context, id facts.MemberID, peerURL string) er
 				return rpctypes.ErrPeerURLExist
 			}
 		}
-		m.peerURLs = []string{peerURL}
+		// As etcd before 3.6.12 does it.
+		m.peerURLs, m.learner, m.falseVoter = []string{peerURL}, false, !m.votes()
 		return nil
 	}))
 }
