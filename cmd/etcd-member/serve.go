@@ -49,7 +49,9 @@ func healthCommand() *cobra.Command {
 					return data.Cluster, data.Member
 				},
 			}
-			c.Handlers = map[string]http.Handler{serve.StatusPath: status, serve.LinksPath: serve.Links{TLS: c.TLS}}
+			c.Handlers = map[string]http.Handler{
+				serve.StatusPath: status, serve.LinksPath: serve.Links{TLS: c.TLS}, serve.VotesPath: serve.VotesIn(r.DataDirectory),
+			}
 			go status.WatchSyncs(command.Context(), facts.SyncPeriod)
 			go func() {
 				if err := record.Programs(command.Context(), r.HostFolder); err != nil {

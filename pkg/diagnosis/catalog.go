@@ -20,6 +20,7 @@ var kinds = [][2]string{
 	{AlarmRaised, "etcd has the NOSPACE or CORRUPT alarm"},
 	{QuorumLost, "too few voters answer"},
 	{"MemberNotListed", "an etcd works that the member list lacks"},
+	{"FalseVoter", "the operator reports that [a listed voter has no vote](troubleshooting.md#a-voter-has-no-vote)"},
 	{"VoterIsLearner", "a listed voter answers as a learner"},
 	{MemberDown, "a voter fails its health check"},
 	{"MembersNotReached", "most voters did not answer etcdctl, but a read proves quorum, and nothing else shows them to be down"},

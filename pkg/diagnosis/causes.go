@@ -38,6 +38,7 @@ var explains = map[string]string{
 	"NameNotResolved":     absence + slowness + "PeerUnreachable PeerNetwork",
 	"VersionMismatch":     stop,
 	"AddressMoved":        stop + " AddressNotLocal CertificateRejected PeerUnreachable PeerLinkBroken",
+	"FalseVoter":          "TooFewMembers",
 	"KubeletCertificates": "NodeNotReady",
 	"ContainerWaiting":    absence,
 	"CrashLoop":           "LearnerStuck",

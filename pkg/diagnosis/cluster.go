@@ -74,6 +74,8 @@ type member struct {
 	state  state
 	// unhealthy is also true of a member that answers but does not count, such as one with the CORRUPT alarm.
 	unhealthy bool
+	// falseVoter: it counts as a learner, although the list has it as a voter.
+	falseVoter bool
 }
 
 type state int
@@ -137,6 +139,7 @@ func (c *cluster) addMembers(probes []observe.Probe) {
 			Member: Member{ID: uint64(known.ID), Name: known.Name, PeerURLs: known.PeerURLs, Learner: known.Learner},
 			// The pod has the member's name, also while its owner is unknown or ambiguous.
 			Owner: known.Owner, node: cmp.Or(string(known.NodeName), known.Name), unhealthy: known.CountsAs() == facts.Unhealthy,
+			falseVoter: known.FalseVoter,
 		}
 		m.ClientURLs = facts.First(c.Members, func(row Member) bool { return row.ID == m.ID }).ClientURLs
 		m.probe = facts.First(probes, func(p observe.Probe) bool { return p.Member == known.ID })

@@ -16,7 +16,7 @@ import (
 // No remedy here removes a member or deletes what it runs on. Only the operator's rules can say that this is safe.
 var checks = []func(*cluster) []Finding{
 	splitBrain, unlistedMembers, alarms, exitReasons, waitingContainers, quorumLost, revisionsDiffer, certificates, kubeletCertificates,
-	duplicateNames, duplicateAddresses, movedAddresses, votersThatLearn,
+	duplicateNames, duplicateAddresses, movedAddresses, falseVoters, votersThatLearn,
 	brokenLinks, membersDown, membersBehind, noLeader, nodeConditions, restarts, databaseSize, fragmentation,
 	loggedTroubles, logEvents, largeReads, latencies, slowAnswers,
 	memberCount, nodeCount, learners, conditions, alerts, otherWarnings,

@@ -1,6 +1,10 @@
 package diagnosis
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+)
 
 // unlistedMembers finds endpoints that work although the member list lacks them. A member that was started with
 // --force-new-cluster keeps the cluster ID and lists only itself, and the member list may have come from it.
@@ -64,6 +68,21 @@ func noLeader(c *cluster) []Finding {
 	}
 	f.Message = and(f.Members) + " had no leader for a moment while the data was collected"
 	return f.ifAnyMember()
+}
+
+// falseVoters finds listed voters that Raft has as learners. Only hosts can tell, and they tell the operator.
+func falseVoters(c *cluster) []Finding {
+	var found []Finding
+	for _, m := range c.members {
+		if m.falseVoter {
+			why := reason.Finding{Reason: reason.FalseVoter, Subject: m.name}
+			found = append(found, Finding{
+				Code: string(why.Reason), Severity: Warning, Members: []string{m.name}, Message: why.Message(), Remedy: why.Unblock(),
+				Evidence: []Citation{c.cite(SourceMemberList, "%s is a voter", m.name)},
+			})
+		}
+	}
+	return found
 }
 
 // votersThatLearn finds members that contradict the member list. One that is new may have been promoted in between.

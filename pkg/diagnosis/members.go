@@ -411,7 +411,7 @@ func (c *cluster) learnsSince(m *member) time.Time {
 func learners(c *cluster) []Finding {
 	var found []Finding
 	for _, m := range c.members {
-		if !m.Learner {
+		if !m.Learner || m.falseVoter {
 			continue
 		}
 		f := Finding{

@@ -99,6 +99,10 @@ func (c *cluster) followAddress(m *member, node *corev1.Node) string {
 		return "delete nothing yet. The stock operator does not follow a new address: give the host its old one back, or see " +
 			c.manual("", replaceMember)
 	}
+	if m.Learner {
+		return "delete nothing. With quorum the operator adds the learner again. Do not update its peer URL: " +
+			"etcd before 3.6.12 would list it as a voter that has no vote"
+	}
 	address := "ADDRESS"
 	if all := addresses(cmp.Or(node, &corev1.Node{})); len(all) == 1 {
 		address = all[0]

@@ -417,6 +417,7 @@ func (b *builder) members() []Member {
 		row := Member{
 			Name: m.Name, MemberID: m.ID.String(), Voting: !m.Learner, Started: m.Started, Leader: m.ID == b.view.Leader, Health: healthWords[m.CountsAs()],
 			Error: Text(b.probes[m.ID].Error), Alarms: []string{}, Version: Text(m.Version), Node: Text(m.NodeName), PeerURLs: orEmpty(m.PeerURLs),
+			FalseVoter: m.FalseVoter,
 		}
 		if m.Machine != nil {
 			row.Machine = Text(m.Machine.Name)

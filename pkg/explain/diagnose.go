@@ -112,7 +112,7 @@ func (e *Explanation) addMembers(evidence *diagnosis.Evidence, seen *observe.Obs
 		id, _ := strconv.ParseUint(m.MemberID, 16, 64)
 		member := facts.Member{
 			ID: facts.MemberID(id), Name: m.Name, PeerURLs: m.PeerURLs, Started: m.Started, Learner: !m.Voting,
-			Corrupt: facts.Known(slices.Contains(m.Alarms, "CORRUPT")),
+			Corrupt: facts.Known(slices.Contains(m.Alarms, "CORRUPT")), FalseVoter: m.FalseVoter,
 		}
 		// The operator has already reported a URL that cannot be parsed.
 		member.PeerAddresses, _ = facts.PeerAddresses(m.Name, m.PeerURLs)

@@ -312,6 +312,8 @@ type Member struct {
 	Node        Text     `json:"node"`
 	Machine     Text     `json:"machine"`
 	PeerURLs    []string `json:"peerURLs"`
+	// FalseVoter: etcd lists it as a voter, although it is not Voting.
+	FalseVoter bool `json:"falseVoter,omitempty"`
 }
 
 // Refusal is an alternative that was considered and not taken.

@@ -2,6 +2,7 @@ package observe
 
 import (
 	"cmp"
+	"encoding/json"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -29,9 +30,11 @@ func (c *conversion) convertMembers() {
 func (c *conversion) convertMember(from etcdclient.Member, probe Probe, quorumAnswered bool) facts.Member {
 	m := facts.Member{
 		ID: from.ID, Name: from.Name, PeerURLs: from.PeerURLs,
-		Started: from.Started(), Learner: from.Learner,
+		Started: from.Started(), Learner: from.Learner || c.isFalseVoter(from), FalseVoter: c.isFalseVoter(from),
 		CannotServe: probe.CannotServe, Corrupt: probe.Corrupt, NoSpace: probe.NoSpace, OtherCluster: probe.OtherCluster,
 	}
+	vote, asked := c.Etcd.Votes[m.ID]
+	m.VoteUnconfirmed = asked && vote == facts.Unknown && !m.Learner
 	addresses, err := facts.PeerAddresses(cmp.Or(m.Name, m.ID.String()), from.PeerURLs)
 	c.report(err)
 	m.PeerAddresses = addresses
@@ -47,6 +50,25 @@ func (c *conversion) convertMember(from etcdclient.Member, probe Probe, quorumAn
 		m.StalledFor = c.memory.stalledFor(&m)
 	}
 	return m
+}
+
+// ReportedVote is the part of a member's line in MembersConfigMap that names a false voter (rule R17.13).
+type ReportedVote struct {
+	FalseVoter bool `json:"falseVoter,omitempty"`
+}
+
+// isFalseVoter reports whether Raft has a listed voter as a learner. That never changes, so an earlier report counts
+// where hosts have not answered or are not asked, as in a must-gather.
+func (c *conversion) isFalseVoter(m etcdclient.Member) bool {
+	if vote := c.Etcd.Votes[m.ID]; m.Learner || vote != facts.Unknown {
+		return vote.Fails()
+	}
+	var reported ReportedVote
+	if table := c.Objects.Members; table.Exists.Holds() {
+		// A line that cannot be parsed reports nothing.
+		_ = json.Unmarshal([]byte(table.Value.Data[m.ID.String()]), &reported)
+	}
+	return reported.FalseVoter
 }
 
 // convertDefragmenting keeps the lock of rule R18.2 when the operator has restarted or given up, or somebody else has asked.
@@ -75,11 +97,11 @@ func health(served facts.Fact, quorumAnswered bool) facts.Health {
 	}
 }
 
-// quorumOfVoters reports whether such is true for a quorum of the listed voters.
+// quorumOfVoters reports whether such is true for a quorum of the voters.
 func (c *conversion) quorumOfVoters(such func(etcdclient.Member) bool) bool {
 	voters, matching := 0, 0
 	for _, m := range c.Etcd.Members {
-		if m.Learner {
+		if m.Learner || c.isFalseVoter(m) {
 			continue
 		}
 		voters++

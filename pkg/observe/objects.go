@@ -115,6 +115,8 @@ type Etcd struct {
 	// Links are those between the members; LinksAsked is true if all were asked for.
 	Links      []facts.Link
 	LinksAsked bool
+	// Votes says whether Raft counts the listed voters (rule R17.13). One without an entry could not be asked about.
+	Votes map[facts.MemberID]facts.Fact
 	// Restore is absent if the cluster has no record of a restore.
 	Restore Object[Restore]
 }

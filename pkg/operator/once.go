@@ -30,7 +30,7 @@ func ObserveOnce(ctx context.Context, config *rest.Config) (observe.Observation,
 	observer := live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
 		Etcd: etcd, AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles, nil),
-		Clock: clock.RealClock{}, Memory: observe.ElapsedMemory(),
+		AskVotes: live.AskVotesWith(etcdFiles), Clock: clock.RealClock{}, Memory: observe.ElapsedMemory(),
 	})
 	observer.Start(ctx)
 	filled, stop := context.WithTimeout(ctx, startLimit)

@@ -181,6 +181,7 @@ func newParts(ctx context.Context, cc *controllercmd.ControllerContext, c client
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
 		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: p.guards.Outdated,
 		AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles, new(serve.ProberHistory)),
+		AskVotes: live.AskVotesWith(etcdFiles),
 	})
 	p.shared = &pass.Operator{
 		Etcd: etcd, Recorder: cc.EventRecorder, Clock: cc.Clock,

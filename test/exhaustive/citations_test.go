@@ -23,6 +23,8 @@ var neverCited = map[string]string{
 	"UpdatingPeerURL": "no host of these worlds reports its data; pkg/decide/membership enumerates changes of address",
 	"PeerURLInUse":    "no host of these worlds reports its data; pkg/decide/membership enumerates changes of address",
 
+	"RemovingMovedLearner": byGate, "R17.13": byGate, "FalseVoter": byGate, "RemovingFalseVoter": byGate, "VoteUnconfirmed": byTables,
+
 	"AlarmOfRemovedMember":   "a world has only alarms of its members; the tables of pkg/decide test it",
 	"MemberOfAnotherCluster": "a world has one cluster; the tables of pkg/decide test it",
 

@@ -157,3 +157,10 @@ func TestACallThatMayStillLandIsReadFromTheFiles(t *testing.T) {
 	g.addConfigMap(observe.OpenCallsName, key, value)
 	g.says("HEALTHY", "install on node-a refused: node-a is waiting because the defragmentation of node-b has got no answer")
 }
+
+// R17.13: etcdctl shows three healthy voters.
+func TestAFalseVoterThatTheOperatorReportsIsNoVote(t *testing.T) {
+	g := ourGather(t)
+	g.addConfigMap(observe.MembersConfigMap, ft.C.ID().String(), `{"falseVoter":true}`)
+	g.says("AT RISK: etcd lists node-c as a voter, but it has no vote in Raft", "2 of 3 voting members", "!LearnerJoining")
+}

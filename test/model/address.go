@@ -5,8 +5,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 )
 
-// moveState is how far a voter has followed its Node to a new address (rule R5.5). Once it has, and its peer URL is
-// updated, the new address counts as the slot's own.
+// moveState is how far a member has followed its Node to a new address (rule R5.5). Once its peer URL is updated, or it
+// is removed, the new address counts as the slot's own.
 type moveState uint8
 
 const (

@@ -98,6 +98,9 @@ func (e *examiner) checkMove(s *state, t *truth, d *decisions, m *step) string {
 			return "I8: a deleting machine loses the hook although its member is listed"
 		}
 	case opUpdatePeerURL:
+		if m.to.slots[i].member == falseVoter {
+			return "R5.5: an update makes etcd list a learner as a voter"
+		}
 		if d.membership.PeerURL != newPeerURLs[i][0] {
 			return "R5.5: a member gets a peer URL that is not its node's"
 		}

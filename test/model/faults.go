@@ -37,6 +37,7 @@ const (
 	lateCall
 	takeover
 	newAddress
+	learnerUpdate
 	followedAdvice
 	brokenAPIServer
 	blinding
@@ -80,6 +81,7 @@ var faultNames = [faultKinds]string{
 	lateCall:           "late calls",
 	takeover:           "takeovers",
 	newAddress:         "new addresses",
+	learnerUpdate:      "learners updated by hand",
 	followedAdvice:     "last resorts",
 	brokenAPIServer:    "broken API servers",
 	blinding:           "unreadable facts",
@@ -113,6 +115,7 @@ const (
 	blindToData
 	blindToLinks
 	blindToCalls
+	blindToVotes
 	blindKinds
 )
 
@@ -137,6 +140,7 @@ var blindNames = [blindKinds]string{
 	blindToAlarms:       "the alarms of etcd",
 	blindToLinks:        "the links",
 	blindToCalls:        "the open calls",
+	blindToVotes:        "Raft's own configuration",
 	blindToData:         "whether the voters hold the same data",
 }
 

@@ -28,6 +28,14 @@ func removalIsOpen(w *world) {
 	}
 }
 
+// oneVoterIsFalse starts where an earlier release has updated a learner, and then removed the voter that it replaced.
+func oneVoterIsFalse(w *world) {
+	w.start = func(s *state) {
+		s.slots[2].member, s.minAvailable = falseVoter, uint8(w.voters)
+		w.compute(s)
+	}
+}
+
 // everyFeature grants n of each fault that makes somebody ask the gate, or that the gate must know of.
 func everyFeature(n uint8) faults {
 	return faults{
@@ -72,6 +80,13 @@ func gateWorlds() []*world {
 		of(1, 3, "a late call while one voter grows, and a drain", 3, faults{lateCall: 1, upkeep: 1}, prompt),
 
 		of(3, 3, "new addresses and a drain", 3, faults{newAddress: 2, upkeep: 1}),
+		of(3, 3, "a new address during a replacement", 4, faults{newAddress: 1, deletion: 1}, prompt),
+		of(3, 3, "a false voter during a replacement, and a drain", 4, faults{learnerUpdate: 1, deletion: 1, upkeep: 1}, prompt),
+		of(3, 3, "a false voter, unconfirmed votes and a drain", 4, faults{learnerUpdate: 1, deletion: 1, upkeep: 1, blinding: 1},
+			prompt, blind(blindToVotes)),
+		of(3, 3, "a false voter, unconfirmed votes and a revision", 3, faults{revisionWish: 1, blinding: 1},
+			prompt, oneVoterIsFalse, blind(blindToVotes)),
+		of(3, 3, "a false voter beside two voters, a drain and a revision", 3, faults{upkeep: 1, revisionWish: 1}, prompt, oneVoterIsFalse),
 	}
 }
 
@@ -125,6 +140,39 @@ var faultsBeforeTheGate = []earlierFault{
 	{
 		name: "the restart for a new address ignores a hold", granted: faults{newAddress: 1, holding: 1},
 		found: "R20.2", putBack: restartingIfAllAnswer,
+	},
+	{
+		name: "the peer URL of a learner is updated", granted: faults{newAddress: 1, deletion: 1}, found: "R5.5",
+		putBack: func(c *cores) {
+			c.membership = func(s facts.Snapshot) membership.Decision {
+				d := membership.DecideView(facts.NewView(&s))
+				if d.Reason == reason.RemovingMovedLearner {
+					d.Action, d.PeerURL = membership.UpdatePeerURL, newPeerURLs[slotOfMember(d.Member)][0]
+				}
+				return d
+			}
+		},
+	},
+	{
+		name: "a false voter replaces a real one", granted: faults{learnerUpdate: 1, deletion: 1}, found: "I1: a healthy voter",
+		putBack: seeing(func(s *facts.Snapshot) {
+			believeTheList(s)
+			// The endpoints and the API servers would follow the list too.
+			s.Endpoints, s.APIServers = nil, facts.False
+			for _, m := range s.Members {
+				s.Endpoints = append(s.Endpoints, m.PeerAddresses...)
+			}
+		}),
+	},
+	{
+		name: "the budget counts a false voter", granted: faults{upkeep: 1}, differ: []func(*world){oneVoterIsFalse}, found: "I10",
+		putBack: func(c *cores) {
+			c.guard = func(s facts.Snapshot) guard.Decision {
+				s.Members = slices.Clone(s.Members)
+				believeTheList(&s)
+				return guard.DecideView(facts.NewView(&s))
+			}
+		},
 	},
 	{
 		name: "a hold yields as soon as a voter is down", granted: faults{holding: 1, revisionWish: 1, linkCut: 1}, found: "R20.3",
@@ -204,6 +252,14 @@ func withoutLinks(s *facts.Snapshot) { s.Links, s.LinksAsked = nil, false }
 
 func allSeeing(change func(*facts.Snapshot)) func(*cores) {
 	return func(c *cores) { c.sees = change }
+}
+
+func believeTheList(s *facts.Snapshot) {
+	for i := range s.Members {
+		if m := &s.Members[i]; m.FalseVoter {
+			m.Learner, m.FalseVoter = false, false
+		}
+	}
 }
 
 func ignoring(kind facts.CallKind) func(*cores) {

@@ -107,8 +107,10 @@ func (w *world) faultsOfHost(s *state, t *truth, i int, out []step) []step {
 		n.slots[i].cut, n.slots[i].fresh = withoutData, c.fresh || failing
 	})
 	out = w.spend(s, out, fragmentation, faultFragmentation, i, c.member == voter && c.database == dense, func(n *state) { n.slots[i].database = fragmented })
-	out = w.spend(s, out, newAddress, faultNewAddress, i, failing && c.kubeletWorks() && c.moved == notMoved,
+	out = w.spend(s, out, newAddress, faultNewAddress, i, (failing || c.learns() && c.readyz()) && c.kubeletWorks() && c.moved == notMoved,
 		func(n *state) { n.slots[i].moved = servesAtOld })
+	out = w.spend(s, out, learnerUpdate, faultLearnerUpdate, i, c.member == caughtUpLearner && t.hasQuorum,
+		func(n *state) { n.slots[i].member = falseVoter })
 	out = w.spend(s, out, lostNode, faultLostNode, i, c.node && c.host == dead, func(n *state) { n.slots[i].loseNode() })
 	return w.spend(s, out, guardEnd, faultGuardEnd, i, c.guard == guardRunning && !c.guardDeleting, func(n *state) {
 		n.slots[i].guard, n.slots[i].guardReady, n.slots[i].exposed = guardFinished, false, true

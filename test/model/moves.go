@@ -118,6 +118,7 @@ const (
 	faultLateDefragmentation
 	faultTakeover
 	faultNewAddress
+	faultLearnerUpdate
 	faultAdvisedHostLoss
 	faultAdvisedRemoval
 
@@ -244,6 +245,7 @@ var moveWords = [moveKinds]string{
 	faultLateDefragmentation: "operator: ask % to defragment, get no answer, and give back the lock",
 	faultTakeover:            "another operator takes the lease while this write is on its way",
 	faultNewAddress:          "node % gets a new address",
+	faultLearnerUpdate:       "an administrator updates the peer URL of learner %",
 	faultAdvisedHostLoss:     "an administrator deletes the machine or node %, as a last resort says",
 	faultAdvisedRemoval:      "an administrator removes member %, as a last resort says",
 

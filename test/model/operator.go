@@ -35,7 +35,11 @@ func (w *world) changeMembers(s *state, t *truth, d *membership.Decision, movesL
 	switch d.Action {
 	case membership.UpdatePeerURL:
 		i := slotOfMember(d.Member)
-		return w.step(s, out, opUpdatePeerURL, i, func(n *state) { n.slots[i].relisted = true })
+		return w.step(s, out, opUpdatePeerURL, i, func(n *state) {
+			if n.slots[i].relisted = true; n.slots[i].learns() {
+				n.slots[i].member = falseVoter
+			}
+		})
 	case membership.AddLearner:
 		i := slotOfNode(d.Node)
 		if !w.etcdAdds(s, t) {
@@ -85,14 +89,20 @@ func (w *world) etcdPromotes(s *state, t *truth, i int) bool {
 }
 
 // etcdRemoves: a live quorum; and a voter that is up is removed only if the others that are up are a quorum of what remains.
+// That check goes by the member list.
 func (w *world) etcdRemoves(s *state, t *truth, i int) bool {
 	if !t.hasQuorum {
 		return false
 	}
-	if s.slots[i].member != voter || t.connected&bit(i) == 0 {
-		return true
+	listed, connected := t.voters, t.connected
+	for j := range w.slots {
+		if s.slots[j].member == falseVoter {
+			if listed++; w.follows(s, t, j) {
+				connected |= bit(j)
+			}
+		}
 	}
-	return count(t.connected)-1 >= 1+(t.voters-1)/2
+	return connected&bit(i) == 0 || count(connected)-1 >= 1+(listed-1)/2
 }
 
 func (w *world) changeHook(s *state, v *hook.Verdict, out []step) []step {

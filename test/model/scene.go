@@ -144,7 +144,7 @@ func (sc *scene) member(w *world, s *state, t *truth, i int) facts.Member {
 	m := facts.Member{
 		ID: memberID(i), PeerURLs: peerURLs[s.addressOf(i)], PeerAddresses: addresses[s.addressOf(i)],
 		Started: c.started(), Learner: c.member != voter, Corrupt: facts.False, NoSpace: facts.False,
-		AddressClaimed: facts.Known(w.claimed(s, i)),
+		FalseVoter: c.member == falseVoter, AddressClaimed: facts.Known(w.claimed(s, i)),
 	}
 	if m.AddressClaimed == facts.False {
 		m.UnclaimedFor = durations[c.down]
@@ -158,7 +158,7 @@ func (sc *scene) member(w *world, s *state, t *truth, i int) facts.Member {
 	m.Name = string(nodeNames[i])
 	answers := t.seen&bit(i) != 0
 	if m.Learner {
-		answers = c.serving() && c.cut == notCut
+		answers = c.serving() && c.cut == notCut && !c.lostToPeers()
 	}
 	switch {
 	case answers:
@@ -290,6 +290,12 @@ func (sc *scene) blind(s *state) {
 		snap.Links = nil
 	case blindToCalls:
 		snap.OpenCalls, snap.OpenCallsUnknown = nil, true
+	case blindToVotes:
+		for i := range snap.Members {
+			if m := &snap.Members[i]; !m.Learner || m.FalseVoter {
+				m.Learner, m.FalseVoter, m.VoteUnconfirmed = false, false, true
+			}
+		}
 	case blindToData:
 		snap.VotersAgree = facts.Unknown
 	case blindToAlarms:

@@ -131,6 +131,8 @@ const (
 	laggingLearner
 	caughtUpLearner
 	voter
+	// falseVoter is a learner that etcd 3.6.5 lists as a voter since its peer URL was updated. It cannot be promoted.
+	falseVoter
 )
 
 // upkeepState is what another component does to the node: cordon, evict, reboot, uncordon.

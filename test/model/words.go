@@ -118,7 +118,7 @@ var (
 	hostWords    = [...]string{"no host", "host up", "host rebooting", "host dead"}
 	processWords = [...]string{"no etcd", "etcd runs", "etcd restarts", "etcd broken"}
 	cutWords     = [...]string{"", " (the operator cannot reach it)", " (cut off from its peers)", " (without its data)"}
-	memberWords  = [...]string{"no member", "unstarted learner", "learner behind", "learner caught up", "voter"}
+	memberWords  = [...]string{"no member", "unstarted learner", "learner behind", "learner caught up", "voter", "listed voter without a vote"}
 	guardWords   = [...]string{"no guard", "guard pending", "guard running", "guard finished"}
 )
 

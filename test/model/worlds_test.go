@@ -31,7 +31,7 @@ func blind(to ...blindness) func(*world) {
 	return func(w *world) { w.blinds = to }
 }
 
-// blindToAny are all facts that a highly available cluster can miss, except links and open calls, which few worlds have.
+// blindToAny are all facts that a highly available cluster can miss, except links, open calls and votes, which few worlds have.
 func blindToAny(w *world) {
 	for b := blindToMachineAPI; b < blindToLinks; b++ {
 		if b != blindToExternalEtcd {

@@ -170,8 +170,12 @@ type Member struct {
 	OldAddress bool `json:",omitempty"`
 	// Started: the member has published client URLs.
 	Started bool
-	// Learner: the member does not vote, as far as the list says.
+	// Learner: the member does not vote. Either the list says so, or it is a FalseVoter.
 	Learner bool
+	// FalseVoter: the list has it as a voter, and Raft as a learner. etcd refuses to promote it (rule R17.13).
+	FalseVoter bool `json:",omitempty"`
+	// VoteUnconfirmed: it is listed as a voter, and the hosts were asked in vain whether Raft counts it.
+	VoteUnconfirmed bool `json:",omitempty"`
 
 	Health Health
 	// UnhealthyFor is how long the member has been unhealthy without a break (rule R6.1); 0 when it is not.

@@ -154,7 +154,7 @@ func (v *View) BudgetClosed() bool {
 	return v.Budget.Present.Holds() && v.Budget.Observed && v.Budget.DisruptionsAllowed == 0 && v.Budget.MinAvailable > len(v.Guards)
 }
 
-// MemberDigest identifies the member set that was judged: ids, names, peer URLs and roles, in canonical order. A writer
+// MemberDigest identifies the member set that was judged: ids, names, peer URLs and listed roles, in canonical order. A writer
 // compares it right before it writes (invariant I6). FNV-1a, 64 bits: it detects change, it does not resist forgery.
 func (s *Snapshot) MemberDigest() uint64 {
 	members := sorted(s.Members, func(a, b *Member) int { return cmp.Compare(a.ID, b.ID) })
@@ -166,7 +166,7 @@ func (s *Snapshot) MemberDigest() uint64 {
 		for _, u := range m.PeerURLs {
 			buf = append(append(buf, u...), 0)
 		}
-		buf = append(buf, flag(m.Learner), flag(m.Started))
+		buf = append(buf, flag(m.Learner && !m.FalseVoter), flag(m.Started))
 		_, _ = h.Write(buf)
 	}
 	return h.Sum64()

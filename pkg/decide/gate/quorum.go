@@ -47,6 +47,9 @@ func (q *question) without(staying members) reason.Finding {
 	if q.OpenCallsUnknown {
 		return q.about(reason.OpenCallsUnknown)
 	}
+	if no := q.votesAreConfirmed(); no.Reason != "" {
+		return no
+	}
 	voters := q.Voters
 	for _, call := range q.calls {
 		if call.Kind == facts.CallPromote {
@@ -60,6 +63,14 @@ func (q *question) without(staying members) reason.Finding {
 		}
 	}
 	return q.linked(staying, facts.Quorum(voters))
+}
+
+// votesAreConfirmed objects while another listed voter may have no vote in Raft (rule R17.13).
+func (q *question) votesAreConfirmed() reason.Finding {
+	if _, m := q.others(func(m *facts.HostedMember) bool { return !m.VoteUnconfirmed }); m != nil {
+		return reason.Finding{Reason: reason.VoteUnconfirmed, Subject: m.Label()}
+	}
+	return reason.Finding{}
 }
 
 func waitsForCall(v *facts.View, m *facts.HostedMember, call facts.OpenCall) reason.Finding {

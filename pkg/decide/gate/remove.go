@@ -12,7 +12,7 @@ func (q *question) removal() (no reason.Finding) {
 	switch m := q.subject; {
 	case m.Name == facts.BootstrapMember:
 		no = cmp.Or(q.nodesHaveVoters(), q.quorumAgrees())
-	case q.purpose == Repair && !m.IsHealthy():
+	case q.purpose == Repair && (!m.IsHealthy() || m.FalseVoter):
 		no = cmp.Or(q.otherVotersHealthy(), q.quorumAgrees())
 	case m.Learner || !m.IsHealthy():
 		no = q.quorumAgrees()
@@ -85,7 +85,7 @@ func (q *question) replaced() reason.Finding {
 	case q.Voters-1 < q.Desired.Replicas:
 		return counting(q.about(reason.WaitingForReplacementVoter), q.Voters-1, q.Desired.Replicas)
 	}
-	if no := cmp.Or(q.rolesRemain(), q.otherVotersHealthy(), otherCall(q.View, q.subject, facts.CallRemove)); no.Reason != "" {
+	if no := cmp.Or(q.rolesRemain(), q.otherVotersHealthy(), q.votesAreConfirmed(), otherCall(q.View, q.subject, facts.CallRemove)); no.Reason != "" {
 		return no
 	}
 	// A node whose drain has passed may be switched off at any time. If the others are no quorum without it, the subject

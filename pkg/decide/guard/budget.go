@@ -136,7 +136,7 @@ func (p *draft) guardsWithoutVote() []facts.NodeName {
 	var nodes []facts.NodeName
 	for i := range p.nodes {
 		n := &p.nodes[i]
-		if n.voter != nil && n.voter.IsHealthy() {
+		if n.voter != nil && n.voter.IsHealthy() && !n.voter.VoteUnconfirmed {
 			continue
 		}
 		there := n.guard != nil && !n.guard.Deleting && (n.guard.Ready || !finished(n.guard) && n.wantsGuard())

@@ -72,6 +72,11 @@ func (p *draft) judgePod(n *guardedNode) Pod {
 	case finished(n.guard):
 		// The learner is not promoted before a guard runs (rules R5.2, R7.1), and this one never will.
 		return deleted(reason.GuardFinished)
+	case n.guard.Outdated && !n.guard.Ready && open.Reason != "":
+		return Pod{Action: PodKeep, Refused: PodDelete, Finding: open}
+	case n.guard.Outdated && !n.guard.Ready:
+		// It may probe an address that its host has left, and the promotion waits for a Ready guard (rule R5.2).
+		return deleted(reason.GuardOutdated)
 	default:
 		return kept(reason.GuardInPlace)
 	}
@@ -183,7 +188,7 @@ func (p *draft) mayBeRefusedInError(n *guardedNode, no reason.Finding) bool {
 		return other.voter != nil && other.voter != n.voter && other.voter.CountsAs() != facts.Unhealthy
 	})
 	return no.Reason == reason.WaitingForOtherVoters && possible >= no.Need ||
-		no.Reason == reason.PeerLinkUnknown || no.Reason == reason.OpenCallsUnknown
+		no.Reason == reason.PeerLinkUnknown || no.Reason == reason.OpenCallsUnknown || no.Reason == reason.VoteUnconfirmed
 }
 
 // missesGuard returns another voter's node whose guard is away, or not Ready while that of n is.

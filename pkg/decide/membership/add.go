@@ -12,7 +12,7 @@ import (
 // stop the others (rule R5.4). A member is only ever added as a learner (invariant I3).
 func (p *draft) considerAdds() {
 	for _, node := range p.SortedNodes {
-		if !node.ControlPlane || !node.Present.Holds() || p.addressIsMember(node) || p.isUpdated(string(node.Name)) {
+		if !node.ControlPlane || !node.Present.Holds() || p.addressIsMember(node) || p.followsAddress(string(node.Name)) {
 			continue
 		}
 		t := Target{Node: node.Name}

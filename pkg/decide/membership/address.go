@@ -9,7 +9,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// considerAddresses updates the peer URL of each member whose host has a new address (rule R5.5). That changes no vote,
+// considerAddresses updates the peer URL of each voter whose host has a new address (rule R5.5). That changes no vote,
 // so it needs no healthy member: the member list has proved that there is quorum.
 func (p *draft) considerAddresses() {
 	for _, m := range p.SortedMembers {
@@ -21,9 +21,14 @@ func (p *draft) considerAddresses() {
 			}
 			continue
 		}
+		if m.Learner {
+			// etcd before 3.6.12 would list it as a voter. considerRemovals removes it, and its host joins again.
+			continue
+		}
 		t, url := targetOf(m), facts.PeerURL(to)
 		if holder := p.holderOf(to, m); holder != nil {
-			if !p.waitsInCircle(m) {
+			// The removal of a learner needs a healthy quorum, which may need this voter.
+			if !p.waitsInCircle(m) && !p.isMovedLearner(holder) {
 				p.refuse(UpdatePeerURL, t, reason.Finding{Reason: reason.PeerURLInUse, Subject: m.Name, Other: holder.Label()})
 				continue
 			}
@@ -97,9 +102,15 @@ func (p *draft) waitsInCircle(m *facts.HostedMember) bool {
 	return next == m
 }
 
-// isUpdated reports whether the peer URL of the member with a name can be updated now.
-func (p *draft) isUpdated(name string) bool {
-	return slices.ContainsFunc(p.allowed, func(c candidate) bool { return c.Action == UpdatePeerURL && c.Name == name })
+func (p *draft) isMovedLearner(m *facts.HostedMember) bool {
+	return m.Learner && p.newAddress(m).IsValid()
+}
+
+// followsAddress reports whether the member with a name can be updated now, or removed for its new address.
+func (p *draft) followsAddress(name string) bool {
+	return slices.ContainsFunc(p.allowed, func(c candidate) bool {
+		return c.Name == name && (c.Action == UpdatePeerURL || c.Reason == reason.RemovingMovedLearner)
+	})
 }
 
 func addressChanged(m *facts.HostedMember) reason.Finding {

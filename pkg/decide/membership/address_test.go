@@ -63,6 +63,31 @@ func TestWhenAPeerURLIsUpdated(t *testing.T) {
 	}
 }
 
+// etcd before 3.6.12 would list an updated learner as a voter.
+func TestALearnerThatHasMovedIsRemovedAndNeverUpdated(t *testing.T) {
+	learner, moved, down := world.Learner(d), nodeAt(d, elsewhere), world.Unhealthy(d, time.Second)
+	for name, test := range map[string]struct {
+		world  []world.Edit
+		action membership.Action
+		why    reason.Reason
+	}{
+		"it answers at the new address":     {edits(learner, moved, answersAt(d, elsewhere)), membership.RemoveMember, reason.RemovingMovedLearner},
+		"it is down, and the host has data": {edits(learner, moved, down, hasDataOf(d, d)), membership.RemoveMember, reason.RemovingMovedLearner},
+		"a different host has the name":     {edits(learner, moved, down), wait, reason.LearnerNotHealthy},
+		"the healthy voters are no quorum": {
+			edits(learner, moved, down, hasDataOf(d, d), health(b, facts.HealthUnknown), health(c, facts.HealthUnknown)), wait, reason.MachineNotDeleting,
+		},
+		"a voter has taken its address": {
+			edits(learner, moved, down, hasDataOf(d, d), nodeAt(b, d.Address()), answersAt(b, d.Address())), membership.UpdatePeerURL, reason.UpdatingPeerURL,
+		},
+	} {
+		got := membership.Decide(world.New(test.world...))
+		if got.Action != test.action || got.Reason != test.why || got.Action != wait && (got.Member == d.ID()) != (got.Action == membership.RemoveMember) {
+			t.Errorf("%s: got %s", name, describe(got.Action, got.Finding))
+		}
+	}
+}
+
 func TestAnAddressThatALostMemberHasIsNotTaken(t *testing.T) {
 	got := membership.Decide(world.New(world.HostDead(c, time.Hour), nodeAt(b, c.Address()), answersAt(b, c.Address())))
 	if got.Action != wait || got.Reason != reason.PeerURLInUse || got.Subject != "node-b" || got.Other != "node-c" {

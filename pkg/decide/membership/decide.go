@@ -18,8 +18,9 @@ func Decide(s facts.Snapshot) Decision { return DecideView(facts.NewView(&s)) }
 //
 //	R10.1, R2.2, R11  Nothing is done while the member list, the Machines, the Nodes or the topology are not known, or an
 //	                  etcd outside the cluster is in charge.
-//	R5.5 update       the peer URL of a member whose host has a new address.
-//	R6  remove        dead (R6.1), orphan (R6.4), learner without a future (R6.5), replaced (R6.2, R6.3); R6.6 orders them.
+//	R5.5 update       the peer URL of a voter whose host has a new address.
+//	R6  remove        dead (R6.1), orphan (R6.4), learner without a future (R6.5), replaced (R6.2, R6.3), moved learner
+//	                  (R5.5), damaged (R17.4), false voter (R17.13); R6.6 orders them.
 //	R5.2 promote      the first learner, by name, that keeps every condition.
 //	R5.1 add          the first node, by name, that keeps every condition.
 //

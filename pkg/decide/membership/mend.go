@@ -22,6 +22,13 @@ func (p *draft) considerBroken(m *facts.HostedMember) {
 	p.removeUnless(m, no, permit, reason.RemovingMemberWithoutData)
 }
 
+// considerFalseVoter judges a member that can get a vote only by joining anew (rule R17.13). Nothing else ends that
+// state, so there is no time to wait for.
+func (p *draft) considerFalseVoter(m *facts.HostedMember) {
+	permit, no := gate.Ask(p.View, gate.Repair, m)
+	p.removeUnless(m, cmp.Or(p.removalsMayBegin(m), no), permit, reason.RemovingFalseVoter)
+}
+
 func mustBeBrokenLongEnough(m *facts.HostedMember) reason.Finding {
 	must := mendLostAfter
 	if m.Node.Etcd.DataDamaged {

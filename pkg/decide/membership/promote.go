@@ -18,6 +18,10 @@ func (p *draft) considerPromotions() {
 			continue
 		}
 		t := targetOf(m)
+		if m.FalseVoter {
+			p.warn(t, about(m, reason.FalseVoter))
+			continue
+		}
 		if m.StalledFor >= deadAfterRestart {
 			p.warn(t, about(m, reason.LearnerStalled))
 		}

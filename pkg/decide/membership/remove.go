@@ -25,7 +25,9 @@ const (
 func (p *draft) considerRemovals() {
 	for _, m := range p.SortedMembers {
 		switch {
-		case p.isUpdated(m.Name):
+		case p.isMovedLearner(m):
+			p.removeIf(m, reason.RemovingMovedLearner, p.removalsMayBegin)
+		case p.followsAddress(m.Name):
 			// It is judged once its peers can reach it.
 		case m.OtherCluster != 0:
 			p.refuseAndWarn(m, ofAnotherCluster(m, p.ClusterID))
@@ -33,6 +35,8 @@ func (p *draft) considerRemovals() {
 			p.considerBootstrap(m)
 		case !m.Resolved():
 			p.refuseAndWarn(m, unresolved(m))
+		case m.FalseVoter && !m.Leaves():
+			p.considerFalseVoter(m)
 		case m.HasLostData():
 			p.considerBroken(m)
 		case m.State == facts.OwnerNone && !p.IsOrphan(m):
@@ -182,8 +186,9 @@ func mustHaveSecondWitness(m *facts.HostedMember) reason.Finding {
 func (p *draft) mustBeDeadLongEnough(m *facts.HostedMember) reason.Finding {
 	wait := deadAfterRestart
 	masters, need := gate.Masters(p.View, m)
+	voting := facts.Count(p.SortedMembers, func(v *facts.HostedMember) bool { return !v.Learner && !v.VoteUnconfirmed && v.IsHealthy() })
 	switch {
-	case m.NodeGone(), m.Machine.Failed, m.Machine.Phase == "Failed", p.HealthyVoters >= p.Desired.Replicas && masters >= need:
+	case m.NodeGone(), m.Machine.Failed, m.Machine.Phase == "Failed", voting >= p.Desired.Replicas && masters >= need:
 		wait = deadAtOnce
 	case p.replacementWaits(masters >= need):
 		wait = deadBesideReplacement

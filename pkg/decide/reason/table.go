@@ -73,6 +73,7 @@ const (
 	R17_9  Rule = "R17.9"
 
 	R17_11 Rule = "R17.11"
+	R17_13 Rule = "R17.13"
 
 	R18_1 Rule = "R18.1"
 	R18_2 Rule = "R18.2"
@@ -130,6 +131,9 @@ const (
 	RemovingLearnerOfDeletingMachine Reason = "RemovingLearnerOfDeletingMachine"
 	RemovingBootstrapMember          Reason = "RemovingBootstrapMember"
 	RemovingMemberWithoutData        Reason = "RemovingMemberWithoutData"
+	RemovingMovedLearner             Reason = "RemovingMovedLearner"
+	RemovingFalseVoter               Reason = "RemovingFalseVoter"
+	FalseVoter                       Reason = "FalseVoter"
 	MemberOutOfSpace                 Reason = "MemberOutOfSpace"
 	MemberCorrupt                    Reason = "MemberCorrupt"
 	WaitingForAnotherChange          Reason = "WaitingForAnotherChange"
@@ -366,6 +370,7 @@ const (
 	LeaderLeavesBrokenLink  Reason = "LeaderLeavesBrokenLink"
 	GuardOfSpareVoter       Reason = "GuardOfSpareVoter"
 	WaitingForOpenCall      Reason = "WaitingForOpenCall"
+	VoteUnconfirmed         Reason = "VoteUnconfirmed"
 	OpenCallsUnknown        Reason = "OpenCallsUnknown"
 	RestartingAtNewAddress  Reason = "RestartingAtNewAddress"
 	WaitingForDrainedVoter  Reason = "WaitingForDrainedVoter"
@@ -607,6 +612,17 @@ var Entries = []Entry{
 		Message: "{subject} is being removed so that it can rejoin: its data is lost or damaged; the host moves what is left to " +
 			"/var/lib/etcd/member-removed-archive-TIME if there is room",
 		Unblock: Nothing},
+	{Reason: RemovingMovedLearner, Rule: R5_5, Group: "Membership: what is done",
+		Message: "learner {subject} is being removed so that it can rejoin: its host has a new address",
+		Unblock: Nothing},
+	{Reason: RemovingFalseVoter, Rule: R17_13, Group: "Membership: what is done",
+		Message: "{subject} is being removed so that it can rejoin: etcd lists it as a voter, but it has no vote in Raft",
+		Unblock: Nothing},
+	{Reason: FalseVoter, Rule: R17_13, Group: "Membership: what is done",
+		Message: "etcd lists {subject} as a voter, but it has no vote in Raft: its peer URL was updated while it was a learner",
+		Unblock: "keep the other control-plane nodes running; the operator re-adds the member once all voters are healthy " +
+			"(docs/troubleshooting.md#a-voter-has-no-vote)",
+		DegradedAfter: AtOnce},
 	{Reason: MemberOutOfSpace, Rule: R10_1, Group: "Membership: what is done",
 		Message: "{subject} has the NOSPACE alarm, so etcd rejects writes",
 		Unblock: "delete unneeded objects such as ConfigMaps and Secrets, which still works; etcd accepts writes again a few " +
@@ -1269,6 +1285,10 @@ var Entries = []Entry{
 	{Reason: PeerLinkUnknown, Rule: R21_2, Group: "The gate",
 		Message: "etcd cannot spare {subject} while it is not known whether {other} reach each other",
 		Unblock: "check that the operator pod can reach ports 2379, 9978 and 9980 on these nodes", DegradedAfter: 30 * time.Minute},
+	{Reason: VoteUnconfirmed, Rule: R17_13, Group: "The gate",
+		Message:       "etcd cannot spare a voter until a host confirms that {subject} has a vote in Raft",
+		Unblock:       "check that the operator pod can reach port 9980 on the control-plane nodes; the operator's log has each host's error",
+		DegradedAfter: 30 * time.Minute},
 	{Reason: WaitingForPeerLink, Rule: R21_1, Group: "The gate",
 		Message: "etcd cannot spare {subject} because {other} do not reach each other on port 2380",
 		Unblock: repairLink, DegradedAfter: 30 * time.Minute},

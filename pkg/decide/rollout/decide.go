@@ -105,6 +105,9 @@ func (p *draft) judgeCreate() Permission {
 	if repairs := p.repairs(); repairs != "" {
 		return Permission{Allowed: true, Finding: reason.Finding{Reason: reason.RevisionRepairs, Subject: repairs}}
 	}
+	if m := facts.First(p.SortedMembers, func(m *facts.HostedMember) bool { return m.VoteUnconfirmed }); m != nil {
+		return Permission{Finding: reason.Finding{Reason: reason.VoteUnconfirmed, Subject: m.Label()}}
+	}
 	if gate.NeedsAll(p.View) {
 		return p.createWithAll()
 	}

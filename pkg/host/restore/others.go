@@ -12,6 +12,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
 const (
@@ -61,6 +62,10 @@ func (r *restoring) list(ctx context.Context) *etcdclient.MemberList {
 	defer cancel()
 	for {
 		list, err := r.client.MemberList(ctx, []string{r.Endpoint})
+		if err == nil && r.lacksVote(list.AnsweredBy) {
+			// It can never lead, and Raft would panic at the removal of the last voter.
+			return nil
+		}
 		if err == nil {
 			return &list
 		}
@@ -73,6 +78,14 @@ func (r *restoring) list(ctx context.Context) *etcdclient.MemberList {
 			return nil
 		}
 	}
+}
+
+// lacksVote reports whether this host's WAL has its member as a learner, whatever the member list says (rule R17.13).
+// A WAL that cannot be read must not prevent a restore.
+func (r *restoring) lacksVote(self facts.MemberID) bool {
+	votes, _, _ := wal.ReadVotes(r.DataDirectory)
+	vote, known := votes[uint64(self)]
+	return known && vote != wal.Voter
 }
 
 // ask refuses early what will not be possible.
@@ -184,7 +197,8 @@ func (r *restoring) hear(ctx context.Context, gone []etcdclient.Member) {
 	defer cancel()
 	for _, m := range gone {
 		for ctx.Err() == nil && len(m.ClientURLs) > 0 {
-			if _, _, err := r.client.Status(ctx, m.ClientURLs[0]); err != nil {
+			// A member that has applied its own removal panics when it is asked for its status.
+			if _, err := r.client.Count(ctx, m.ClientURLs[0], 0); err != nil {
 				break
 			}
 			time.Sleep(pause)

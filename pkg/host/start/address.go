@@ -29,15 +29,22 @@ type Addresses struct {
 	Reused bool `json:"reused,omitempty"`
 }
 
-// applyAddresses writes the new addresses into this member's own copy of the member list, right before etcd reads it.
-func (c Config) applyAddresses(data Data) error {
+// applyAddresses writes the voters' new addresses into this member's own copy of the member list, right before etcd reads it.
+func (c Config) applyAddresses(ctx context.Context, data Data) error {
 	var moved Addresses
 	if err := files.ReadJSON(c.remembered(AddressesFile), &moved); err != nil || moved.Cluster != data.Cluster {
 		return err
 	}
+	members, err := database.Members(ctx, DatabaseIn(c.DataDirectory))
+	if err != nil {
+		return err
+	}
 	urls := map[uint64]string{}
 	for id, address := range moved.Members {
-		urls[uint64(id)] = facts.PeerURL(address)
+		// The address of a learner is never committed, so it would differ between hosts.
+		if !slices.ContainsFunc(members, func(m database.Member) bool { return m.ID == uint64(id) && m.Learner }) {
+			urls[uint64(id)] = facts.PeerURL(address)
+		}
 	}
 	c.logger().Info("Setting the peer URLs that etcd-member readdress was given", "addresses", moved.Members)
 	return errors.Join(wal.SetPeerURLs(c.DataDirectory, urls), database.SetPeerURLs(DatabaseIn(c.DataDirectory), urls))
@@ -45,6 +52,7 @@ func (c Config) applyAddresses(data Data) error {
 
 // CommitAddresses sends the addresses of AddressesFile through Raft, and then deletes the file. Until then a host on
 // which the command was not run has another member list than the others. list is that of the member at endpoint.
+// Learners are left to the operator, which adds them again (rule R5.5).
 func CommitAddresses(ctx context.Context, client *etcdclient.Client, endpoint string, list etcdclient.MemberList, hostFolder string) error {
 	path := filepath.Join(hostFolder, AddressesFile)
 	var moved Addresses
@@ -60,7 +68,7 @@ func CommitAddresses(ctx context.Context, client *etcdclient.Client, endpoint st
 		for _, m := range list.Members {
 			// Any other address in the list is the result of a later update.
 			listed, _ := facts.PeerAddresses(m.Name, m.PeerURLs)
-			if address := moved.Members[m.ID]; list.ClusterID == moved.Cluster && slices.Contains(listed, address) {
+			if address := moved.Members[m.ID]; list.ClusterID == moved.Cluster && !m.Learner && slices.Contains(listed, address) {
 				if err := client.UpdatePeerURLAt(ctx, endpoint, m.ID, urlOf(address)); err != nil {
 					return err
 				}

@@ -244,7 +244,7 @@ func (c Config) start(ctx context.Context, client *etcdclient.Client, s Situatio
 		if checks, err = c.inspect(ctx, client, s); err != nil || ctx.Err() != nil {
 			return err
 		}
-		if err := c.applyAddresses(s.Data); err != nil {
+		if err := c.applyAddresses(ctx, s.Data); err != nil {
 			// The others may have quorum, and reach this member all the same.
 			c.logger().Error("Cannot set the new peer URLs; etcd starts with those that it has", "error", err)
 		}

@@ -76,6 +76,10 @@ func Readdress(ctx context.Context, c Config, move Move) error {
 		return nil
 	}
 	for _, m := range members {
+		if m.Learner {
+			fmt.Fprintf(c.Out, "Member %s is a learner. If it has moved, the operator adds it again.\n", m.Name)
+			continue
+		}
 		fmt.Fprintf(c.Out, "Member %s: %s -> %s\n", m.Name, strings.Join(m.PeerURLs, ","), facts.PeerURL(all[facts.MemberID(m.ID)]))
 	}
 	if !c.Yes {

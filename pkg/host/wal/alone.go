@@ -22,7 +22,8 @@ const maxLost = 1 << 20
 // It commits all entries, as the member would if it won an election. etcd would drop those after the commit index. But
 // that index lags on the disk: the last writes that clients saw succeed are among those entries.
 //
-// It also keeps the member in the cluster, and makes it a voter. Otherwise etcd would not start.
+// It also keeps the member in the cluster, and makes it a voter. Otherwise etcd would not start. And it removes
+// the other learners: before 3.6.6, etcd keeps those of its last snapshot, and would send them the new cluster's entries.
 func GoOnAlone(directory string) error {
 	if paths, err := Files(directory); err != nil || len(paths) == 0 {
 		return err
@@ -31,12 +32,20 @@ func GoOnAlone(directory string) error {
 	if err != nil {
 		return err
 	}
-	applied, err := database.AppliedIndex(context.Background(), filepath.Join(directory, "member", "snap", "db"))
+	db := filepath.Join(directory, "member", "snap", "db")
+	applied, err := database.AppliedIndex(context.Background(), db)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	if l.Headless || l.Commit > max(l.LastIndex, applied) || applied > l.LastIndex+maxLost {
 		return fmt.Errorf("%w: entries after %d are missing", ErrDamaged, l.LastIndex)
+	}
+	// Files from before the snapshot may be damaged, and etcd does not need them.
+	if votes, _, _ := ReadVotes(directory); applied > 0 && (votes[l.member] == Learner || votes[l.member] == PromotedAfterUpdate) {
+		// etcd promotes only a member that its database lists as a learner (rule R17.13).
+		if err := database.ListAsLearner(db, l.member); err != nil {
+			return err
+		}
 	}
 	entries, err := l.entriesAlone(applied)
 	if err != nil {
@@ -85,8 +94,22 @@ func (l Log) entriesAlone(applied uint64) (entries []raftpb.Entry, err error) {
 		entries = append(entries, raftpb.Entry{Term: term, Index: next})
 	}
 	// etcd ignores the promotion of a voter.
-	promotion, err := (&raftpb.ConfChange{
+	changes := []raftpb.ConfChange{{
 		Type: raftpb.ConfChangeAddNode, NodeID: l.member, Context: fmt.Appendf(nil, `{"id":%d,"isPromote":true}`, l.member),
-	}).Marshal()
-	return append(entries, raftpb.Entry{Type: raftpb.EntryConfChange, Term: term, Index: next, Data: promotion}), err
+	}}
+	if config := l.snapshot.ConfState; config != nil {
+		for _, id := range config.Learners {
+			if id != l.member {
+				changes = append(changes, raftpb.ConfChange{Type: raftpb.ConfChangeRemoveNode, NodeID: id})
+			}
+		}
+	}
+	for i, change := range changes {
+		data, err := change.Marshal()
+		if err != nil {
+			return nil, err
+		}
+		entries = append(entries, raftpb.Entry{Type: raftpb.EntryConfChange, Term: term, Index: next + uint64(i), Data: data})
+	}
+	return entries, nil
 }

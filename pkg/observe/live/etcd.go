@@ -30,6 +30,7 @@ func (l *observation) readEtcd(ctx context.Context) {
 		return
 	}
 	l.Etcd = observe.Etcd{MemberList: facts.True, ClusterID: listed.ClusterID, Members: listed.Members}
+	l.listedBy = listed.AnsweredBy
 	probes, servedAt, err := l.probe(ctx, listed)
 	l.report(err)
 	l.attendance.attend(listed, probes)

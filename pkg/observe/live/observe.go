@@ -19,6 +19,8 @@ type observation struct {
 	*Observer
 	observe.Observation
 	began time.Time
+	// listedBy is the member that gave the member list.
+	listedBy facts.MemberID
 	// configs are the Observer's of the one before, and then those of this one.
 	configs map[string]*corev1.ConfigMap
 	// reread holds what was read anew, by cache; nil when caches are read.
@@ -33,6 +35,7 @@ func (o *Observer) Observe(ctx context.Context) observe.Observation {
 	hosts := o.askHosts(ctx)
 	l.readEtcd(ctx)
 	l.Etcd.Hosts = hosts()
+	l.readVotes(ctx)
 	l.readCaches()
 	l.readBeyondCaches(ctx)
 	o.configs = l.configs

@@ -15,11 +15,12 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/utils/clock"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
-// Config is what an Observer is made from. All but Dynamic, AskHost, AskLinks, OperatorVersion, GuardOutdated and Memory must be set.
+// Config is what an Observer is made from. All but Dynamic, AskHost, AskLinks, AskVotes, OperatorVersion, GuardOutdated and Memory must be set.
 type Config struct {
 	Kubernetes        kubernetes.Interface
 	OpenShiftConfig   configclient.Interface
@@ -32,6 +33,8 @@ type Config struct {
 	AskHost AskHost
 	// AskLinks asks which member reaches which. Nil: links are not observed, and healthy members count as linked.
 	AskLinks AskLinks
+	// AskVotes asks a host for Raft's own configuration. Nil: every listed voter is taken to vote.
+	AskVotes AskVotes
 	// Clock also counts how long something was observed, so it should have a monotonic reading, as clock.RealClock has.
 	Clock clock.Clock
 	// OperatorVersion is the version that the operator ships, which ClusterOperator etcd must report (rule R7.5); empty
@@ -53,6 +56,8 @@ type Observer struct {
 	// configs are the ConfigMaps config-<revision> that API servers run; they never change.
 	configs  map[string]*corev1.ConfigMap
 	onChange func()
+	// votes is Etcd.Votes of the last observation that had a member list.
+	votes map[facts.MemberID]facts.Fact
 }
 
 // New returns an Observer that has read nothing yet.

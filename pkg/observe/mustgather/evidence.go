@@ -43,6 +43,7 @@ func (g *gathering) addEvidence(result *Gathered) {
 	for _, c := range result.ConfigMaps {
 		if c.Name == observe.MembersConfigMap {
 			e.Links, e.LinksFrom, e.LinksStale = observe.LinksReportedIn(c.Data), "ConfigMap "+c.Name, result.OperatorGone
+			result.Objects.Members = observe.Found(&c)
 		}
 	}
 	g.addLogs(e)

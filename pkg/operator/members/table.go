@@ -32,6 +32,7 @@ type row struct {
 	Alarms []string `json:"alarms,omitempty"`
 	observe.ReportedLinks
 	observe.ReportedOutage
+	observe.ReportedVote
 }
 
 // table returns the data of the ConfigMap: key is the member's id in hexadecimal. A database size stays as it was published
@@ -62,6 +63,7 @@ func table(s *facts.Snapshot, broken []facts.Link, published map[string]string) 
 
 func rowOf(m *facts.HostedMember) row {
 	r := row{Name: m.Label(), Role: string(m.Role), Health: m.CountsAs().String(), Version: m.Version}
+	r.FalseVoter = m.FalseVoter
 	r.DatabaseMiB = (m.DatabaseBytes + mebibyte - 1) / mebibyte
 	if m.Corrupt.Holds() {
 		r.Alarms = append(r.Alarms, "CORRUPT")

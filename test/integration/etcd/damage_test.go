@@ -131,6 +131,9 @@ func TestDamagedDataAreReportedByTheNextStart(t *testing.T) {
 	h.more = []string{"--snapshot-count=100", initialCheck}
 	c.startAgain(t, h)
 	c.serves(t, h)
+	c.commit(t, h)
+	earlier, err := os.ReadFile(h.database())
+	must(t, err)
 	c.put(t, h, 0, 500)
 	c.commit(t, h)
 	h.process.Kill()
@@ -154,6 +157,8 @@ func TestDamagedDataAreReportedByTheNextStart(t *testing.T) {
 		"a part of the database is zero":  func() error { return spoil(h.database(), 4*tail, 16*tail, func(b []byte) { clear(b) }) },
 		"the database was cut":            func() error { return os.Truncate(h.database(), 6*tail) },
 		"the database is gone":            func() error { return os.Remove(h.database()) },
+		// etcd 3.6.5 does not sync the directory after it has replaced the file, so a power cut can undo that.
+		"an earlier database is back": func() error { return os.WriteFile(h.database(), earlier, 0o600) },
 		"a bit of the snapshot is wrong": func() error {
 			paths, _ := filepath.Glob(filepath.Join(h.data(), "member", "snap", "*.snap"))
 			return spoil(paths[len(paths)-1], 100, 1, flip)

@@ -153,6 +153,9 @@ func TestAClusterIsRestoredOnOneHostWhileTheOthersServe(t *testing.T) {
 
 		// They were removed, or did not hear of it.
 		for _, other := range others {
+			if other.said("failed to find local ID") {
+				t.Errorf("%s has panicked after its removal: %s", other.name, other.process.Tail())
+			}
 			other.process.Kill()
 			c.startMember(t, other)
 			c.waits(t, other, "has not added a member")
