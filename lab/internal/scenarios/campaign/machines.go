@@ -61,6 +61,26 @@ func (w *walker) replaceCutOff() {
 	w.step("sleep: {for: 30s}")
 }
 
+// moveLearner replaces a Machine by one whose host gets a new address before it votes. A cut link to a follower keeps
+// its member a learner until then.
+func (w *walker) moveLearner() {
+	w.settle()
+	w.linksRecover()
+	hosts := w.free()
+	order := w.random.Perm(len(hosts))
+	old, follower := hosts[order[0]], hosts[order[1]]
+	fresh := w.newHost(old)
+	w.step(`run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", %s," | cut -d, -f1)'], within: 1m}`, old.name)
+	w.step("cut-link: {host: %s, peer: %s}", fresh.name, follower.name)
+	w.remove(old)
+	w.create(fresh)
+	w.step("wait: {until: 'member(%[1]q).learner and member(%[1]q).healthy', within: 4m}", fresh.name)
+	w.step("new-address: {host: %s}", fresh.name)
+	w.step("wait: {until: 'not member(%q).healthy', within: 30s}", fresh.name)
+	w.step("heal-link: {host: %s, peer: %s}", fresh.name, follower.name)
+	w.arrived(fresh)
+}
+
 func (w *walker) mayCommand() bool {
 	return w.mayReplace() && w.room() && len(w.leave) == 0 && w.least == w.size && len(w.named()) == w.size && len(w.voting()) == len(w.free())
 }

@@ -48,6 +48,7 @@ func moves() []move {
 		{"wipe a member", 2, 110, []string{"Repair"}, (*walker).mayWipe, (*walker).wipe},
 		{"replace", 8, 50, []string{"Removal"}, (*walker).mayReplace, (*walker).replace},
 		{"replace behind a cut link", 4, 80, []string{"Removal"}, (*walker).mayReplaceCutOff, (*walker).replaceCutOff},
+		{"move a learner", 2, 140, []string{"Removal"}, (*walker).atRest, (*walker).moveLearner},
 		{"replace by command", 4, 70, []string{"Removal"}, (*walker).mayCommand, (*walker).replaceByCommand},
 		{"destroy", 2, 90, []string{"Removal"}, (*walker).atRest, (*walker).destroy},
 		{"destroy the host of the operator", 3, 110, []string{"Removal"}, (*walker).atRest, (*walker).destroyOperatorsHost},

@@ -744,6 +744,20 @@
   - function: pkg/decide/membership.draft.considerAddresses
     begin: return
   breaks: in endpoints
+- scenario: learner-moves
+  rule: R5.5
+  about: a learner with a new address is left as it is
+  changes:
+  - function: pkg/decide/membership.draft.isMovedLearner
+    begin: return false
+  breaks: address in node("master-3").addresses
+- scenario: false-voter
+  rule: R17.13
+  about: the member list is believed
+  changes:
+  - function: pkg/observe.conversion.isFalseVoter
+    begin: return false
+  breaks: I10
 - scenario: new-address-without-machines
   rule: R5.5
   about: no peer URL is ever updated

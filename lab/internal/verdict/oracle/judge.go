@@ -30,6 +30,7 @@ type judge struct {
 
 // Judge judges a recording.
 func Judge(recording history.Recording) Verdict {
+	recording.Facts = withoutFalseVotes(recording)
 	all := recording.Facts
 	recording, restored := sinceRestore(recording)
 	j := &judge{Recording: recording, restored: restored, samples: map[bool][]facts.Facts{}}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
@@ -177,4 +178,29 @@ func unfit(before, after facts.Facts, m facts.Member) string {
 		return why
 	}
 	return ""
+}
+
+// withoutFalseVotes returns the samples with Raft's roles. A learner that is listed as a voter since the scenario has
+// updated its peer URL is still a learner: etcd before 3.6.12 changes only the list.
+func withoutFalseVotes(r history.Recording) []facts.Facts {
+	samples, learnedAt, falseVoters := slices.Clone(r.Facts), map[string]time.Duration{}, map[string]bool{}
+	for i := range samples {
+		f := &samples[i]
+		f.Members = slices.Clone(f.Members)
+		for j := range f.Members {
+			m := &f.Members[j]
+			if m.Learner {
+				learnedAt[m.ID] = f.MembersAt
+			} else if last, learned := learnedAt[m.ID]; learned {
+				delete(learnedAt, m.ID)
+				falseVoters[m.ID] = falseVoters[m.ID] || slices.ContainsFunc(r.Steps, func(s history.Step) bool {
+					return s.From <= f.MembersAt && last <= s.To && strings.Contains(s.Name, "member update")
+				})
+			}
+			if falseVoters[m.ID] {
+				m.Learner, m.Voter = true, false
+			}
+		}
+	}
+	return samples
 }

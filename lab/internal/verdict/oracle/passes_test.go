@@ -23,3 +23,13 @@ func TestAPassMayFindAMemberHealthyAtItsNewAddress(t *testing.T) {
 		}
 	}
 }
+
+func TestALearnerThatWasUpdatedByHandReplacesNoVoter(t *testing.T) {
+	for command, want := range map[string]Result{"etcdctl member list": Holds, "etcdctl member update d": Broken} {
+		w := play(stages())
+		w.Steps = append(w.Steps, history.Step{Name: "run " + command, From: 19 * second, To: 21 * second})
+		if got := Judge(w.Recording).Claim("voters never drop below what is wanted"); got.Result != want {
+			t.Errorf("after %s the claim is %q (%s), want %q", command, got.Result, got.Evidence, want)
+		}
+	}
+}
