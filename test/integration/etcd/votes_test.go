@@ -16,7 +16,6 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
-	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
@@ -30,14 +29,20 @@ func startWithLearner(t *testing.T, hosts int) (*cluster, *host) {
 	c := startAsPods(t, hosts)
 	learner := c.hosts[hosts-1]
 	c.remove(t, learner)
+	// The removal reaches the disk as committed only with the next entry. Without that, the voter would wait for its vote.
+	c.eventually(t, "an entry follows", func(*etcdclient.Client) error {
+		_, err := c.client(t, c.hosts[0]).Delete(t.Context(), "nothing")
+		return err
+	})
 	for _, h := range c.hosts {
 		h.process.Kill()
 		h.more = []string{"--snapshot-count=50"}
 	}
-	for _, h := range c.hosts {
+	for _, h := range c.hosts[:hosts-1] {
 		c.startMember(t, h)
 	}
 	c.add(t, learner)
+	c.startMember(t, learner)
 	c.serves(t, learner)
 	return c, learner
 }
