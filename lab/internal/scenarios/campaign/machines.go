@@ -78,6 +78,8 @@ func (w *walker) moveLearner() {
 	w.step("new-address: {host: %s}", fresh.name)
 	w.step("wait: {until: 'not member(%q).healthy', within: 30s}", fresh.name)
 	w.step("heal-link: {host: %s, peer: %s}", fresh.name, follower.name)
+	// The verdict finds the Machine of a promoted member by its address.
+	w.refreshAddresses(fresh, "learner")
 	w.arrived(fresh)
 }
 

@@ -89,8 +89,12 @@ func (w *walker) addAddress(f faults.Fault) {
 // arrived waits until a member has the new address of its host.
 func (w *walker) arrived(h *host) {
 	w.step("wait: {until: 'member(%[1]q).healthy and member(%[1]q).address in node(%[1]q).addresses', within: 5m}", h.name)
-	// The Machine API asks the cloud for addresses only every 10 minutes, or when the Machine changes.
-	w.step("run: {command: [kubectl, annotate, --overwrite, -n, openshift-machine-api, machines.machine.openshift.io, %s, moved=%d]}", h.name, w.moved)
+	w.refreshAddresses(h, w.moved)
+}
+
+// refreshAddresses changes a Machine: otherwise the Machine API asks the cloud for addresses only every 10 minutes.
+func (w *walker) refreshAddresses(h *host, mark any) {
+	w.step("run: {command: [kubectl, annotate, --overwrite, -n, openshift-machine-api, machines.machine.openshift.io, %s, moved=%v]}", h.name, mark)
 }
 
 func (w *walker) mayHold() bool { return w.room() && !w.isOpen("hold") }

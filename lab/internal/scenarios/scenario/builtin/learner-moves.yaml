@@ -21,6 +21,8 @@ steps:
 - new-address: {host: master-3}
 - wait: {until: 'not member("master-3").healthy', within: 30s}
 - heal-link: {host: master-3, peer: $drained}
+# The Machine API asks the cloud for addresses only every 10 minutes, or when the Machine changes.
+- run: {command: [kubectl, annotate, -n, openshift-machine-api, machines.machine.openshift.io, master-3, moved=yes]}
 - wait:
     until: member("master-3").healthy and member("master-3").address in node("master-3").addresses
     within: 3m
