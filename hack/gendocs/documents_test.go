@@ -160,10 +160,10 @@ func TestInvariantFaults(t *testing.T) {
 }
 
 func TestACommentThatCitesWhatIsNotWrittenDownIsReported(t *testing.T) {
-	known := &tree{comments: map[string]string{"pkg/a.go": "rule R6.1, invariant I5", "pkg/b.go": "rule R6.11 and invariant I18"}}
+	known := &tree{comments: map[string]string{"pkg/a.go": "rule R6.1, invariant I5", "pkg/b.go": "rule R6.11 and invariant I98"}}
 	want := []string{
 		"pkg/b.go: a comment cites R6.11, which is neither in docs/rules.md nor an invariant",
-		"pkg/b.go: a comment cites I18, which is neither in docs/rules.md nor an invariant",
+		"pkg/b.go: a comment cites I98, which is neither in docs/rules.md nor an invariant",
 	}
 	if diff := cmp.Diff(want, citationFaults([]rulebook.Rule{{ID: "R6.1"}}, known)); diff != "" {
 		t.Errorf("(-want +got)\n%s", diff)
