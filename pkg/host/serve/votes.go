@@ -30,26 +30,39 @@ type Votes struct {
 
 // VotesIn returns the handler of VotesPath for an etcd data directory.
 func VotesIn(directory string) http.Handler {
+	return votesFrom(func() (map[uint64]wal.Vote, uint64, error) { return wal.ReadVotes(directory) })
+}
+
+func votesFrom(read func() (map[uint64]wal.Vote, uint64, error)) http.Handler {
 	// A disk that hangs blocks only one thread.
 	var reading sync.Mutex
-	return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	// unsent came too late for its request. Without it, a host that always reads for longer than the operator waits would
+	// never answer. Its Index says how old it is.
+	var unsent *Votes
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !reading.TryLock() {
 			http.Error(w, "the WAL is still being read for another request", http.StatusServiceUnavailable)
 			return
 		}
-		members, index, err := wal.ReadVotes(directory)
-		reading.Unlock()
-		if err != nil {
-			http.Error(w, err.Error(), http.StatusServiceUnavailable)
-			return
+		defer reading.Unlock()
+		if unsent == nil {
+			members, index, err := read()
+			if err != nil {
+				http.Error(w, err.Error(), http.StatusServiceUnavailable)
+				return
+			}
+			unsent = &Votes{Format: votesFormat, Index: index, Members: map[string]wal.Vote{}}
+			for id, vote := range members {
+				unsent.Members[facts.MemberID(id).String()] = vote
+			}
 		}
-		votes := Votes{Format: votesFormat, Index: index, Members: map[string]wal.Vote{}}
-		for id, vote := range members {
-			votes.Members[facts.MemberID(id).String()] = vote
+		if r.Context().Err() != nil {
+			return
 		}
 		w.Header().Set("Content-Type", "application/json")
 		// An error means that the client is gone.
-		_ = json.NewEncoder(w).Encode(votes)
+		_ = json.NewEncoder(w).Encode(unsent)
+		unsent = nil
 	})
 }
 
