@@ -81,6 +81,12 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
+# Which endpoints the configuration of openshift-apiserver names. A Role could come only after its namespace, at run level
+# 30, and an upgrade does not get there while the rollout of kube-apiserver is stuck on a node that must be replaced.
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [config]
+  verbs: [list, watch]
 # Cluster API skips the drain of a control-plane node, so the operator cordons the node and evicts its pods.
 # It also cordons a lost node whose drain is held up, and lists the pods of API servers before it removes a member.
 - apiGroups: [""]

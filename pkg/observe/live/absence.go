@@ -86,8 +86,8 @@ func (l *observation) readAPIServerPods(ctx context.Context) {
 	l.Objects.APIServerPods = &all
 }
 
-// readAPIServerConfig reads the cache of openshift-apiserver's configuration. In an installation or upgrade its Role comes
-// after this operator is done, so a failure is a fault only if a removal asks for the endpoints of a pod.
+// readAPIServerConfig reads the cache of openshift-apiserver's configuration. The roles of the last release do not allow
+// that, so a failure is a fault only if a removal asks for the endpoints of a pod.
 func (l *observation) readAPIServerConfig() {
 	faults := l.Faults
 	l.Objects.OpenShiftAPIServerConfig = single(l, l.apiServerConfig)

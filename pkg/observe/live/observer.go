@@ -91,7 +91,7 @@ func (o *Observer) Start(ctx context.Context) {
 // pass made before that is safe, but reports that everything is unknown.
 func (o *Observer) WaitForCaches(ctx context.Context) {
 	_ = wait.PollUntilContextCancel(ctx, 50*time.Millisecond, true, func(context.Context) (bool, error) {
-		// The Role for the configuration of openshift-apiserver may come much later.
+		// The roles of the last release do not allow reading the configuration of openshift-apiserver.
 		return !slices.ContainsFunc(o.all, func(c anyCache) bool { return c != o.apiServerConfig && !c.known() }), nil
 	})
 }
