@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/kubectl/pkg/drain"
 
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/aggregated"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
 )
@@ -87,7 +88,8 @@ func (p *Player) endDrain(node string) {
 	}
 }
 
-// drained reports whether a Node is cordoned and has no running pod left to evict.
+// drained reports whether a Node is cordoned and has no running pod left to evict. Those of the aggregated API servers do not
+// count: their budgets would keep a walk from switching off a node whose guard should not have gone.
 func (p *Player) drained(ctx context.Context, node string) (bool, error) {
 	var left bool
 	err := p.api(ctx, func(ctx context.Context) error {
@@ -96,7 +98,8 @@ func (p *Player) drained(ctx context.Context, node string) (bool, error) {
 			return errors.Join(failures...)
 		}
 		left = slices.ContainsFunc(list.Pods(), func(pod corev1.Pod) bool {
-			return pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed
+			return pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed &&
+				!slices.Contains(aggregated.Namespaces, pod.Namespace)
 		})
 		return nil
 	})

@@ -3,7 +3,7 @@ about: Two Machines are replaced while the operator of openshift-apiserver is do
 control-planes: 3
 operator-pod: true
 victims: [first, second]
-load: {clients: 2, writes: 12}
+load: {clients: 4, writes: 200}
 gone: [$first, $second]
 deadline: 10m
 steps:

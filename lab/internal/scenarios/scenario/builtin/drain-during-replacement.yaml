@@ -11,17 +11,21 @@ steps:
 - wait:
     until: healthyVoters == 3 and budget.disruptionsAllowed == 1 and all(machines, .hooked)
     within: 2m
-# An API server that knows too few of the voters that would remain keeps the
-# old member until it is told below that there is none to ask.
-- create: {object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, metadata: {name: cluster}, spec: {managementState: Managed}}}
+# An API server whose next endpoints are unknown keeps the old member, until that is undone below.
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
-    merge: {status: {latestAvailableRevision: 1, nodeStatuses: [{nodeName: $upgraded}]}}
-    subresource: status
-- edit:
-    object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
-    merge: {status: {nodeStatuses: [{nodeName: $upgraded, currentRevision: 1}]}}
-    subresource: status
+    merge: {spec: {managementState: Unmanaged}}
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      kubectl apply --server-side --force-conflicts --subresource=status -f - <<END
+      apiVersion: operator.openshift.io/v1
+      kind: KubeAPIServer
+      metadata: {name: cluster}
+      status: {nodeStatuses: [{nodeName: $upgraded, targetRevision: 99}]}
+      END
 - create: {machine: master-3, like: $old}
 - wait:
     until: budget.disruptionsAllowed == 0
@@ -39,10 +43,23 @@ steps:
     condition: {type: GuardControllerProgressing, status: "True", reason: DrainsWaitForSurplusVoter, contains: $old}
 - expect:
     condition: {type: ClusterMemberControllerProgressing, status: "True", reason: WaitingForAPIServer, contains: $upgraded}
-- delete: {object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}}
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      kubectl apply --server-side --force-conflicts --subresource=status -f - <<END
+      apiVersion: operator.openshift.io/v1
+      kind: KubeAPIServer
+      metadata: {name: cluster}
+      status: {nodeStatuses: [{nodeName: $upgraded, targetRevision: 0}]}
+      END
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
+    merge: {spec: {managementState: Managed}}
 - reboot: {node: $upgraded, within: 3m}
 - expect:
     that: not hostsMember("$old") and member("master-3").voter
 - wait:
     until: not machine("$old").exists
-    within: 1m
+    within: 2m

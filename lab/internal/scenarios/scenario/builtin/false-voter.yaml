@@ -2,7 +2,7 @@ name: false-voter
 about: An administrator updates a learner, which etcd before 3.6.12 then lists as a voter, and removes the old voter. The operator gives the member a real vote before it allows a drain.
 control-planes: 3
 victims: [old, drained]
-load: {clients: 2, writes: 50}
+load: {clients: 4, writes: 200}
 max-write-gap: 10s
 min-voters: 2
 gone: [$old]

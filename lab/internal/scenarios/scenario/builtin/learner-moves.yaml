@@ -4,7 +4,7 @@ control-planes: 3
 operator-pod: true
 operator-on: $spared
 victims: [old, drained, spared]
-load: {clients: 2, writes: 50}
+load: {clients: 4, writes: 200}
 max-write-gap: 10s
 gone: [$old]
 deadline: 10m

@@ -4,7 +4,7 @@ control-planes: 3
 operator-pod: true
 operator-on: $spared
 victims: [healthy, sick, spared]
-load: {clients: 2, writes: 12}
+load: {clients: 4, writes: 200}
 gone: [$healthy, $sick]
 deadline: 10m
 steps:

@@ -11,17 +11,21 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 2m
-# An API server that knows too few of the voters that would remain keeps the
-# old member until it is told below that there is none to ask.
-- create: {object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, metadata: {name: cluster}, spec: {managementState: Managed}}}
+# An API server whose next endpoints are unknown keeps the old member, until that is undone below.
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
-    merge: {status: {latestAvailableRevision: 1, nodeStatuses: [{nodeName: $first}]}}
-    subresource: status
-- edit:
-    object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
-    merge: {status: {nodeStatuses: [{nodeName: $first, currentRevision: 1}]}}
-    subresource: status
+    merge: {spec: {managementState: Unmanaged}}
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      kubectl apply --server-side --force-conflicts --subresource=status -f - <<END
+      apiVersion: operator.openshift.io/v1
+      kind: KubeAPIServer
+      metadata: {name: cluster}
+      status: {nodeStatuses: [{nodeName: $first, targetRevision: 99}]}
+      END
 - create: {machine: master-3, like: $old}
 - wait:
     until: voters == 4 and healthyVoters == 4 and count(guards, .ready) == 4
@@ -50,7 +54,20 @@ steps:
     for: 5s
 - expect:
     that: guard("$old").ready
-- delete: {object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}}
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      kubectl apply --server-side --force-conflicts --subresource=status -f - <<END
+      apiVersion: operator.openshift.io/v1
+      kind: KubeAPIServer
+      metadata: {name: cluster}
+      status: {nodeStatuses: [{nodeName: $first, targetRevision: 0}]}
+      END
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
+    merge: {spec: {managementState: Managed}}
 - wait:
     until: not hostsMember("$old")
     within: 30s
