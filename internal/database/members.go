@@ -5,9 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
-	"slices"
 	"strconv"
 	"time"
 
@@ -35,19 +33,6 @@ func Members(ctx context.Context, path string) (members []Member, err error) {
 // SetPeerURLs replaces the peer URLs of members in one transaction, and skips members that are not listed. It calls
 // bbolt in this process, so it is only for a database that etcd is about to open anyway.
 func SetPeerURLs(path string, urls map[uint64]string) error {
-	return editMembers(path, slices.Collect(maps.Keys(urls)), func(id uint64, member []byte) ([]byte, error) {
-		return WithPeerURL(member, urls[id])
-	})
-}
-
-// ListAsLearner sets the learner flag of a member, in the same way.
-func ListAsLearner(path string, id uint64) error {
-	return editMembers(path, []uint64{id}, func(_ uint64, member []byte) ([]byte, error) {
-		return withField(member, "isLearner", true)
-	})
-}
-
-func editMembers(path string, ids []uint64, edit func(id uint64, member []byte) ([]byte, error)) error {
 	// bbolt would create the file.
 	if _, err := os.Stat(path); err != nil {
 		return err
@@ -58,12 +43,12 @@ func editMembers(path string, ids []uint64, edit func(id uint64, member []byte) 
 	}
 	err = db.Update(func(tx *bbolt.Tx) error {
 		bucket := tx.Bucket([]byte("members"))
-		for _, id := range ids {
+		for id, url := range urls {
 			key := []byte(strconv.FormatUint(id, 16))
 			if bucket == nil || bucket.Get(key) == nil {
 				continue
 			}
-			member, err := edit(id, bucket.Get(key))
+			member, err := WithPeerURL(bucket.Get(key), url)
 			if err == nil {
 				err = bucket.Put(key, member)
 			}
@@ -78,15 +63,11 @@ func editMembers(path string, ids []uint64, edit func(id uint64, member []byte) 
 
 // WithPeerURL returns etcd's JSON of a member with another peer URL. It keeps fields that it does not know.
 func WithPeerURL(member []byte, url string) ([]byte, error) {
-	return withField(member, "peerURLs", []string{url})
-}
-
-func withField(member []byte, name string, value any) ([]byte, error) {
 	fields := map[string]json.RawMessage{}
 	if err := json.Unmarshal(member, &fields); err != nil || fields == nil {
 		return nil, fmt.Errorf("%.40q is not a member", member)
 	}
-	// Strings and booleans always encode.
-	fields[name], _ = json.Marshal(value)
+	// Strings always encode.
+	fields["peerURLs"], _ = json.Marshal([]string{url})
 	return json.Marshal(fields)
 }

@@ -2,10 +2,12 @@ package wal
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"slices"
 
 	etcdwal "go.etcd.io/etcd/server/v3/storage/wal"
 	"go.etcd.io/raft/v3/raftpb"
@@ -40,19 +42,32 @@ func GoOnAlone(directory string) error {
 	if l.Headless || l.Commit > max(l.LastIndex, applied) || applied > l.LastIndex+maxLost {
 		return fmt.Errorf("%w: entries after %d are missing", ErrDamaged, l.LastIndex)
 	}
+	var first []raftpb.ConfChange
 	// Files from before the snapshot may be damaged, and etcd does not need them.
 	if votes, _, _ := ReadVotes(directory); applied > 0 && (votes[l.member] == Learner || votes[l.member] == PromotedAfterUpdate) {
-		// etcd promotes only a member that its database lists as a learner (rule R17.13).
-		if err := database.ListAsLearner(db, l.member); err != nil {
+		if first, err = listAsLearner(db, l.member); err != nil {
 			return err
 		}
 	}
-	entries, err := l.entriesAlone(applied)
+	entries, err := l.entriesAlone(applied, first)
 	if err != nil {
 		return err
 	}
 	last := entries[len(entries)-1]
 	return l.appendTo(folderIn(directory), raftpb.HardState{Term: last.Term, Vote: l.Vote, Commit: last.Index}, entries)
+}
+
+// listAsLearner returns the change that gives a false voter its learner flag back, since etcd promotes no other member
+// (rule R17.13). An edit of the database would not last: at its start, etcd takes the flag from its last snapshot.
+func listAsLearner(db string, id uint64) ([]raftpb.ConfChange, error) {
+	members, err := database.Members(context.Background(), db)
+	i := slices.IndexFunc(members, func(m database.Member) bool { return m.ID == id })
+	if err != nil || i < 0 {
+		return nil, err
+	}
+	members[i].Learner = true
+	member, err := json.Marshal(members[i])
+	return []raftpb.ConfChange{{Type: raftpb.ConfChangeUpdateNode, NodeID: id, Context: member}}, err
 }
 
 // appendTo saves entries and a state in the WAL in a directory.
@@ -74,8 +89,8 @@ func (l Log) appendTo(folder string, state raftpb.HardState, entries []raftpb.En
 	return nil
 }
 
-// entriesAlone returns what replaces the entries after the commit index.
-func (l Log) entriesAlone(applied uint64) (entries []raftpb.Entry, err error) {
+// entriesAlone returns what replaces the entries after the commit index. changes come before the promotion.
+func (l Log) entriesAlone(applied uint64, changes []raftpb.ConfChange) (entries []raftpb.Entry, err error) {
 	term := l.Term
 	for _, e := range l.entries {
 		if e.Index <= l.Commit {
@@ -94,9 +109,9 @@ func (l Log) entriesAlone(applied uint64) (entries []raftpb.Entry, err error) {
 		entries = append(entries, raftpb.Entry{Term: term, Index: next})
 	}
 	// etcd ignores the promotion of a voter.
-	changes := []raftpb.ConfChange{{
+	changes = append(changes, raftpb.ConfChange{
 		Type: raftpb.ConfChangeAddNode, NodeID: l.member, Context: fmt.Appendf(nil, `{"id":%d,"isPromote":true}`, l.member),
-	}}
+	})
 	if config := l.snapshot.ConfState; config != nil {
 		for _, id := range config.Learners {
 			if id != l.member {
