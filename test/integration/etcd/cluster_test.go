@@ -200,9 +200,12 @@ func (c *cluster) flags(h *host) []string {
 		"--peer-client-cert-auth", "--peer-cert-file=" + certificate, "--peer-key-file=" + key, "--peer-trusted-ca-file=" + authorities,
 		"--max-learners=" + strconv.Itoa(c.maxLearners()), "--unsafe-no-fsync", "--enable-grpc-gateway=false", "--log-level=warn", "--metrics=extensive",
 	}
+	// The pod always sets a quota. Without one, etcd 3.6.5 reports 0.
+	quota := 2 << 30
 	if h.smallQuota {
-		flags = append(flags, "--quota-backend-bytes="+strconv.Itoa(smallQuota))
+		quota = smallQuota
 	}
+	flags = append(flags, "--quota-backend-bytes="+strconv.Itoa(quota))
 	return append(flags, h.more...)
 }
 
