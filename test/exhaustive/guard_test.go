@@ -77,8 +77,8 @@ func wantedGuard(w *world, t *tally, j int) guardVerdict {
 	switch {
 	case votes < 0 && !stays, votes < 0 && cordoned:
 		return remove
-	case votes < 0 && h.guard == guardFinished:
-		// It would never run, and its learner would never be promoted.
+	case votes < 0 && (h.guard == guardFinished || h.guard == guardOutdatedNotReady):
+		// It would never be Ready, and its learner would never be promoted.
 		return remove
 	case votes < 0:
 		return keep

@@ -74,8 +74,9 @@ func TestTheOperatorHasListedRightsOnly(t *testing.T) {
 	for _, role := range decoded[rbacv1.ClusterRole](t, "ClusterRole") {
 		check(role.Name, role.Rules)
 		for _, rule := range role.Rules {
-			// A drain lists the pods of a node, whatever their namespace.
-			if slices.Contains(rule.Resources, "configmaps") || slices.Contains(rule.Resources, "pods") && !slices.Equal(rule.Verbs, []string{"list"}) {
+			// A drain lists the pods of a node, whatever their namespace. That of openshift-apiserver comes after this operator.
+			readsConfig := slices.Equal(rule.ResourceNames, []string{"config"}) && slices.Equal(rule.Verbs, []string{"list", "watch"})
+			if slices.Contains(rule.Resources, "configmaps") && !readsConfig || slices.Contains(rule.Resources, "pods") && !slices.Equal(rule.Verbs, []string{"list"}) {
 				t.Errorf("%s: that belongs to namespaces: %v", role.Name, rule)
 			}
 		}
