@@ -302,6 +302,11 @@ func (c *Cluster) startControllerManager(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	// The guards' account comes with the manifests.
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "installer-sa"}}
+	if _, err := client.CoreV1().ServiceAccounts("openshift-etcd").Create(ctx, account, metav1.CreateOptions{}); err != nil {
+		return err
+	}
 	return c.await(ctx, manager, func(ctx context.Context) (bool, error) {
 		_, err := client.CoreV1().ServiceAccounts("openshift-etcd").Get(ctx, "default", metav1.GetOptions{})
 		return err == nil, nil
