@@ -11,7 +11,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 )
 
-const seeds = 400
+const seeds = 600
 
 func parsed(t *testing.T, w Walk) *scenario.Scenario {
 	t.Helper()
@@ -203,7 +203,15 @@ func (s *state) besideWork() string {
 	return ""
 }
 
-func (s *state) away() int { return len(s.lost) }
+func (s *state) away() (count int) {
+	for what := range s.lost {
+		// The link of a host that is away costs no further vote.
+		if ends := strings.Fields(what); ends[0] != "link" || s.lost[ends[1]] == "" {
+			count++
+		}
+	}
+	return count
+}
 
 func TestWalksCanBePlayedAndKeepAMajorityAlive(t *testing.T) {
 	kinds := map[string]int{}
