@@ -52,7 +52,7 @@ func judge(v *facts.View, machine *facts.Machine) Verdict {
 }
 
 // waitsForOtherDrain reports whether the Machine API leaves a lost node alone because another one is cordoned. The drain
-// of that one cannot end either: the budgets of the API servers count their pods on the lost node as unavailable.
+// of that one cannot end either: the budgets of the API servers count their pods on the lost node (rule R4.12).
 func waitsForOtherDrain(v *facts.View, machine *facts.Machine) bool {
 	node := v.Node(machine.NodeRef)
 	if v.CordonedBeside(machine) == "" || !node.Lost() {

@@ -23,6 +23,7 @@ func (a removalOrder) compare(b removalOrder) int {
 	return cmp.Or(compareBools(a.alive, b.alive), compareBools(a.lastInZone, b.lastInZone), a.deleted.Compare(b.deleted), cmp.Compare(a.machine, b.machine))
 }
 
+// compareBools puts false first, as the order of rule R6.6 needs it.
 func compareBools(a, b bool) int {
 	switch {
 	case a == b:
