@@ -70,6 +70,7 @@ The data of a member that is cut off may be old: then the names of the files say
 		RunE: func(command *cobra.Command, arguments []string) (err error) {
 			// A script may pass a variable that is not set. Nobody may get a backup that all can read for that.
 			if command.Flags().Changed("encrypt-for") {
+				//lint:ignore SA1019 users have X25519 keys, which must keep working
 				if c.EncryptFor, err = age.ParseRecipients(strings.NewReader(keys)); err != nil {
 					return fmt.Errorf("no backup was made: --encrypt-for takes the age public keys themselves (age1...), not a file name: %w", err)
 				}

@@ -135,6 +135,7 @@ var intactAt = regexp.MustCompile(`is intact(?::|, and has) \d+ keys at revision
 
 // R17.6
 func TestVerifyAndARestoreAgreeOnWhichBackupItIsAndWhetherItIsIntact(t *testing.T) {
+	//lint:ignore SA1019 users have X25519 keys, which must keep working
 	key, err := age.GenerateX25519Identity()
 	check(t, err)
 	identity := filepath.Join(t.TempDir(), "key")
@@ -225,6 +226,7 @@ func TestARestoreAndVerifyTakeADownloadedCopyOnlyWithItsSignature(t *testing.T) 
 	mac := hmac.New(sha256.New, []byte(signingKey))
 	mac.Write(signed)
 	signature := fmt.Appendf(nil, `{"signed":%s,"hmacSHA256":%q}`, signed, base64.StdEncoding.EncodeToString(mac.Sum(nil)))
+	//lint:ignore SA1019 users have X25519 keys, which must keep working
 	key, err := age.GenerateX25519Identity()
 	check(t, err)
 	content := packed(t, fileSet{offsite.SignatureFile: signature, snapshotFile: snapshot}.tar(t),

@@ -133,6 +133,7 @@ func runAmong(t *testing.T, files fileSet, arguments ...string) (status int, std
 
 func TestEveryFormOfABackupGivesTheSameResult(t *testing.T) {
 	snapshot, archive, manifest := backupOf(t)
+	//lint:ignore SA1019 users have X25519 keys, which must keep working
 	key, err := age.GenerateX25519Identity()
 	check(t, err)
 	withAge := func(w io.Writer) (io.WriteCloser, error) { return age.Encrypt(w, key.Recipient()) }
@@ -179,8 +180,10 @@ func TestVerifyNamesWhatIsWrong(t *testing.T) {
 	// The hash is right, and the database is not.
 	broken := append(bytes.Clone(pages[:2*os.Getpagesize()]), bytes.Repeat([]byte{0xff}, len(pages))...)
 	sum := sha256.Sum256(broken)
+	//lint:ignore SA1019 users have X25519 keys, which must keep working
 	key, err := age.GenerateX25519Identity()
 	check(t, err)
+	//lint:ignore SA1019 users have X25519 keys, which must keep working
 	other, err := age.GenerateX25519Identity()
 	check(t, err)
 	zipped := packed(t, snapshot, withGzip)

@@ -134,6 +134,7 @@ func (s Settings) recipients() ([]age.Recipient, error) {
 	if strings.Contains(strings.ToUpper(s[Recipients]), "AGE-SECRET-KEY-") {
 		return nil, settingError{Recipients, "contains a private key: create a new one, and put only the output of `age-keygen -y` there"}
 	}
+	//lint:ignore SA1019 users have X25519 keys, which must keep working
 	all, err := age.ParseRecipients(strings.NewReader(s[Recipients]))
 	if err != nil {
 		return nil, settingError{Recipients, "must have age public keys (age1...), one per line: " + err.Error()}

@@ -25,6 +25,7 @@ func must[T any](value T, err error) T {
 	return value
 }
 
+//lint:ignore SA1019 users have X25519 keys, which must keep working
 var identity = must(age.GenerateX25519Identity())
 
 // valid has an endpoint at which nothing can listen: no test of this package gets as far as a request.

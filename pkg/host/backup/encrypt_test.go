@@ -17,6 +17,7 @@ import (
 
 func newKey(t *testing.T) *age.X25519Identity {
 	t.Helper()
+	//lint:ignore SA1019 users have X25519 keys, which must keep working
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)

@@ -32,6 +32,7 @@ func (h *host) encrypts(t *testing.T, keys ...string) {
 }
 
 func TestABackupNamesTheEncryptionKeysThatItLacks(t *testing.T) {
+	//lint:ignore SA1019 users have X25519 keys, which must keep working
 	identity, err := age.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)

@@ -149,6 +149,7 @@ func TestTheJournalInTheBucketBeginsAnewForNewRecipients(t *testing.T) {
 	var last offsite.Piece
 	for i, changes := range []bool{true, false, true, false} {
 		if changes {
+			//lint:ignore SA1019 users have X25519 keys, which must keep working
 			identity, _ := age.GenerateX25519Identity()
 			w.settings[offsite.Recipients] = identity.Recipient().String()
 		}

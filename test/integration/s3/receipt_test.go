@@ -72,6 +72,7 @@ func TestNewRecipientsGetACopyAtOnce(t *testing.T) {
 	}
 	// The copies differ only in the random part of their names.
 	for range 3 {
+		//lint:ignore SA1019 users have X25519 keys, which must keep working
 		identity, err := age.GenerateX25519Identity()
 		w.check(err)
 		w.check(os.WriteFile(w.identity, []byte(identity.String()), 0o600))

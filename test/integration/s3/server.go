@@ -148,6 +148,7 @@ func (s *Server) Stop() {
 func (s *Server) Bucket(t testing.TB) (offsite.Settings, string) {
 	t.Helper()
 	name, file := strings.ToLower(rand.Text()), filepath.Join(t.TempDir(), "key.txt")
+	//lint:ignore SA1019 users have X25519 keys, which must keep working
 	identity, err := age.GenerateX25519Identity()
 	if err == nil {
 		err = errors.Join(
