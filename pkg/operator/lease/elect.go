@@ -1,6 +1,7 @@
 package lease
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +26,9 @@ const fencedSuffix = "_fenced"
 
 // readTimeout bounds one attempt of a candidate to read the Lease: it may have gone to the host that has died.
 const readTimeout = 3 * time.Second
+
+// writeTimeout bounds one attempt to write it, also beside slow disks.
+const writeTimeout = 10 * time.Second
 
 // ErrDeposed says that the Lease names this process no longer. The process must exit.
 var ErrDeposed = errors.New("this process has lost the leader lease")
@@ -78,6 +82,8 @@ type lock struct {
 	pods corev1client.PodInterface
 	stop context.CancelCauseFunc
 	held atomic.Bool
+	// seen is the record from which the election has last decided; nil if there was no Lease.
+	seen []byte
 }
 
 // Get shows a candidate no holder if the holder's pod is no longer meant to run (rule R10.8).
@@ -88,6 +94,7 @@ func (l *lock) Get(ctx context.Context) (record *resourcelock.LeaderElectionReco
 			l.stop(ErrDeposed)
 			return nil, nil, ErrDeposed
 		}
+		l.seen = raw
 		return record, raw, err
 	}
 	// client-go would try again only after up to a minute.
@@ -104,7 +111,7 @@ func (l *lock) Get(ctx context.Context) (record *resourcelock.LeaderElectionReco
 		}
 		return true, nil
 	})
-	if ended {
+	if l.seen = bytes.Clone(raw); ended {
 		klog.InfoS("Taking the lease from a process whose pod was deleted or restarted", "holder", record.HolderIdentity)
 		// Without the raw record's change, client-go would not look at this one.
 		record.HolderIdentity, raw = "", append(raw, ' ')
@@ -130,17 +137,50 @@ func (l *lock) hasEnded(ctx context.Context, holder string) (bool, error) {
 
 // Create implements resourcelock.Interface.
 func (l *lock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
-	return l.wrote(l.Interface.Create(ctx, record))
+	return l.write(ctx, record, l.Interface.Create)
 }
 
 // Update implements resourcelock.Interface.
 func (l *lock) Update(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
-	return l.wrote(l.Interface.Update(ctx, record))
+	return l.write(ctx, record, l.Interface.Update)
 }
 
-func (l *lock) wrote(err error) error {
-	if err == nil {
-		l.held.Store(true)
+// write retries a failed write every second, until another process has taken the Lease (rule R10.8).
+// client-go would wait for up to a minute. Each attempt is conditional, so one that lands late does no harm.
+func (l *lock) write(ctx context.Context, record resourcelock.LeaderElectionRecord,
+	send func(context.Context, resourcelock.LeaderElectionRecord) error) error {
+	for {
+		limited, cancel := context.WithTimeout(ctx, writeTimeout)
+		err := send(limited, record)
+		cancel()
+		if err == nil {
+			l.held.Store(true)
+			return nil
+		}
+		if record.HolderIdentity != l.Identity() {
+			return err
+		}
+		limited, cancel = context.WithTimeout(ctx, readTimeout)
+		now, raw, unread := l.Interface.Get(limited)
+		free := false
+		if unread == nil && !l.held.Load() {
+			// The last holder may have renewed or released it once more. An error proves no end.
+			free, _ = l.hasEnded(limited, now.HolderIdentity)
+			free = free || now.HolderIdentity == ""
+		}
+		cancel()
+		switch {
+		case unread == nil && (free || now.HolderIdentity == l.Identity()):
+			send = l.Interface.Update
+		case unread == nil && !bytes.Equal(raw, l.seen), apierrors.IsNotFound(unread) && (l.seen != nil || l.held.Load()):
+			return err
+		}
+		klog.ErrorS(err, "Retrying a write of the leader lease")
+		select {
+		case <-ctx.Done():
+			return err
+		case <-time.After(time.Second):
+			record.RenewTime = metav1.Now()
+		}
 	}
-	return err
 }

@@ -193,3 +193,58 @@ func TestACandidateRetriesAFailedReadAtOnce(t *testing.T) {
 		}
 	})
 }
+
+// failOnce fails the next write of the Lease. If it lands, only its answer is lost; meanwhile runs before the answer.
+func (c *cluster) failOnce(verb string, lands bool, meanwhile func()) *atomic.Bool {
+	failed := &atomic.Bool{}
+	c.kube.PrependReactor(verb, "leases", func(action kubetesting.Action) (bool, runtime.Object, error) {
+		if failed.Swap(true) {
+			return false, nil, nil
+		}
+		for _, next := range c.kube.ReactionChain[1:] {
+			if lands && next.Handles(action) {
+				_, _, _ = next.React(action)
+			}
+		}
+		meanwhile()
+		return true, nil, errors.New("etcdserver: request timed out")
+	})
+	return failed
+}
+
+// R10.8
+func TestAFailedWriteOfTheLeaseIsRetriedWithinSeconds(t *testing.T) {
+	for _, verb := range []string{"create", "update"} {
+		for _, lands := range []bool{false, true} {
+			inCluster(t, nil, func(c *cluster) {
+				if verb == "update" {
+					c.start("old").stop()
+					elapse(time.Second)
+				}
+				failed := c.failOnce(verb, lands, func() {})
+				next := c.start("next")
+				if elapse(2 * time.Second); !failed.Load() || !next.leads.Load() {
+					c.Errorf("%s, lands %t: it does not lead after 3 s", verb, lands)
+				}
+			})
+		}
+	}
+}
+
+func TestARetriedWriteDoesNotTakeTheLeaseFromWhoeverWasFaster(t *testing.T) {
+	inCluster(t, nil, func(c *cluster) {
+		c.start("old").stop()
+		elapse(time.Second)
+		c.failOnce("update", false, func() {
+			leases := coordinationv1.SchemeGroupVersion.WithResource("leases")
+			stored, _ := c.kube.Tracker().Get(leases, namespace, name)
+			spec := &stored.(*coordinationv1.Lease).Spec
+			spec.HolderIdentity, spec.LeaseDurationSeconds = new("faster"), new(int32(term.Seconds()))
+			_ = c.kube.Tracker().Update(leases, stored, namespace)
+		})
+		next := c.start("next")
+		if elapse(time.Minute); next.leads.Load() || c.holder() != "faster" {
+			c.Errorf("the holder is %s", c.holder())
+		}
+	})
+}
