@@ -514,7 +514,12 @@ func isPartOfName(parent ast.Node, e ast.Expr) bool {
 // chooser names the function that picks between two values of the type of e. A constant without a type of its own has to be
 // given the type that it has here.
 func (g *generator) chooser(e ast.Expr) string {
-	if name, ok := e.(*ast.Ident); ok && !isUntyped(g.pkg.Info.Uses[name].Type()) {
+	name, ok := e.(*ast.Ident)
+	if ofPackage, is := e.(*ast.SelectorExpr); is {
+		// The file need not import the package of that constant's type.
+		name, ok = ofPackage.Sel, true
+	}
+	if ok && !isUntyped(g.pkg.Info.Uses[name].Type()) {
 		return "chooseMutant"
 	}
 	return "chooseMutant[" + g.typeOf(e) + "]"
