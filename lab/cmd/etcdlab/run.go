@@ -391,6 +391,7 @@ func playOne(ctx context.Context, s *scenario.Scenario, file, folder string, lab
 	config := player.Config{File: file, Source: s.Source, Seed: options.seed, Folder: folder, PrivateEtcd: s.PrivateEtcd, EtcdVersion: options.etcd}
 	config.Manifests, config.MostWrites = filepath.Join(lab.Programs, "manifests"), options.mostWrites
 	config.Release = lab.Release
+	lab.DataDisks = s.DataDisks
 	lab.Fsync, lab.Keep = options.fsync || s.Fsync, filepath.Join(folder, "lab")
 	if !s.ByHand {
 		lab.Operator, config.Operator = options.operator, options.operator

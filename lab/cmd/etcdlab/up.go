@@ -60,7 +60,8 @@ starts build only what has changed.`,
 	flags.BoolVar(&options.PrivateEtcd, "private-etcd", false, "give the API server an etcd of its own, to watch what happens without quorum")
 	flags.BoolVar(&options.MachineSet, "machine-set", false, "run the operator of ControlPlaneMachineSets as well")
 	flags.BoolVar(&options.ClusterAPI, "cluster-api", false, "run the Machine controller of Cluster API as well")
-	flags.BoolVar(&options.Fsync, "fsync", false, "let etcd wait for the disk at each write, as in production; the slow-disk fault needs it")
+	flags.BoolVar(&options.Fsync, "fsync", false, "let etcd wait for the disk at each write, as in production; the faults of slow disks need it")
+	flags.BoolVar(&options.DataDisks, "data-disks", false, "give each etcd a file system of its own, in memory; the fill-disk fault needs it")
 	return command
 }
 

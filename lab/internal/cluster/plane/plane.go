@@ -110,6 +110,8 @@ type Options struct {
 	PrivateEtcd bool
 	// Fsync makes etcd wait for the machine's disk.
 	Fsync bool
+	// DataDisks is as in hosts.Settings.
+	DataDisks bool
 	// MachineSet runs the operator of ControlPlaneMachineSets, too.
 	MachineSet bool
 	// ClusterAPI runs the Machine controller of Cluster API, and lets Machines migrate to it.
@@ -371,6 +373,7 @@ func (p *Plane) prepare() error {
 		APIServer:     p.apiURL(),
 		KubeAuthority: p.kubeAuthority,
 		UserNamespace: p.options.UserNamespace,
+		DataDisks:     p.options.DataDisks,
 	})
 	p.mu.Unlock()
 	return nil

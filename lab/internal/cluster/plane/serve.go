@@ -21,6 +21,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/today"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/faults"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hosts"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/network"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/process"
 )
 
@@ -219,20 +220,20 @@ func (t target) NewAddress() error {
 
 func (t target) AddAddress() error { return t.plane.manager().AddAddress(t.Host) }
 
-func (t target) CutLink(bothWays bool) error {
-	if err := t.plane.manager().CutLink(t.name, t.peer); err != nil || !bothWays {
+func (t target) DamageLink(damage network.Damage, bothWays bool) error {
+	if err := t.plane.manager().DamageLink(t.name, t.peer, damage); err != nil || !bothWays {
 		return err
 	}
-	return t.plane.manager().CutLink(t.peer, t.name)
+	return t.plane.manager().DamageLink(t.peer, t.name, damage)
 }
 
 func (t target) HealLink() error { return t.plane.manager().HealLink(t.name, t.peer) }
 
-func (t target) SlowDisk() error {
+func (t target) SlowDisk(delay time.Duration) error {
 	if !t.plane.options.Fsync {
 		return errors.New("etcd does not sync in this lab: start it with --fsync, or put `fsync: true` into the scenario")
 	}
-	return t.Host.SlowDisk(faults.SyncDelay)
+	return t.Host.SlowDisk(delay)
 }
 
 func (t target) HoldBoot() error {

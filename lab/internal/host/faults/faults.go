@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/network"
 )
 
 // A slow host stops for SlowStop of SlowEvery, unless a step says otherwise. That is longer than etcd's heartbeat of 100 ms.
@@ -13,9 +15,6 @@ const (
 	SlowStop  = 150 * time.Millisecond
 	SlowEvery = 200 * time.Millisecond
 )
-
-// SyncDelay is what a slow disk adds to each sync.
-const SyncDelay = 100 * time.Millisecond
 
 // Host is what a fault is done to.
 type Host interface {
@@ -31,16 +30,18 @@ type Host interface {
 	// Slow and Signal are about the processes that run a program, or all if it is empty.
 	Slow(program string) error
 	Signal(program string, signal syscall.Signal) error
-	SlowDisk() error
+	SlowDisk(delay time.Duration) error
 	HealDisk() error
+	FillDisk() error
+	FreeDisk() error
 	StopKubelet() error
 	StartKubelet() error
 	LoseManifest() error
 	HoldBoot() error
 	NewAddress() error
 	AddAddress() error
-	// CutLink and HealLink are about the link to the peer that the request names.
-	CutLink(bothWays bool) error
+	// DamageLink and HealLink are about the link to the peer that the request names.
+	DamageLink(damage network.Damage, bothWays bool) error
 	HealLink() error
 }
 
@@ -90,6 +91,10 @@ type Fault struct {
 	OnEtcd bool
 	// Moves: the host has another address afterwards.
 	Moves bool
+	// Bearable: the link works well enough, so the verdict knows of no fault.
+	Bearable bool
+	// Needs is the field that a scenario must set to true for it.
+	Needs string
 	// Often is how often random walks do it, compared with others; 0 is never.
 	Often int
 }
@@ -99,7 +104,8 @@ var (
 	start      = Act{Name: "start", Help: "power on", Do: Host.Start}
 	resume     = Act{Name: "resume", Help: "undo pause, or slow", Do: Host.Resume}
 	resumeEtcd = Act{Name: "resume-etcd", Help: "undo pause-etcd, or slow-etcd", Do: signalEtcd(unix.SIGCONT)}
-	healLink   = Act{Name: "heal-link", Help: "undo cut-link and cut-link-to, in both directions", Do: Host.HealLink, Early: true, Link: true}
+	healDisk   = Act{Name: "heal-disk", Help: "undo slow-disk, crawl-disk or hang-disk", Do: Host.HealDisk}
+	healLink   = Act{Name: "heal-link", Help: "undo any fault of the link, in both directions", Do: Host.HealLink, Early: true, Link: true}
 )
 
 // All are the faults of hosts.
@@ -139,9 +145,20 @@ var All = []Fault{
 		Undo: resumeEtcd, Effect: Slow, OnEtcd: true, Often: 2,
 	},
 	{
-		Act:    Act{Name: "slow-disk", Help: "add 100 ms to each sync of the running etcd; needs strace and --fsync", Do: Host.SlowDisk},
-		Undo:   Act{Name: "heal-disk", Help: "undo slow-disk", Do: Host.HealDisk},
-		OnEtcd: true,
+		Act:  slowDisk("crawl-disk", "add 1.2 s to each sync of the running etcd", 1200*time.Millisecond),
+		Undo: healDisk, Effect: Slow, OnEtcd: true, Needs: "fsync", Often: 1,
+	},
+	{
+		Act:  slowDisk("hang-disk", "let no sync of the running etcd finish", time.Hour),
+		Undo: healDisk, Effect: Down, OnEtcd: true, Needs: "fsync", Often: 1,
+	},
+	{
+		Act:  slowDisk("slow-disk", "add 100 ms to each sync of the running etcd", 100*time.Millisecond),
+		Undo: healDisk, OnEtcd: true, Needs: "fsync",
+	},
+	{
+		Act:  Act{Name: "fill-disk", Help: "leave 32 MiB on etcd's disk; needs --data-disks", Do: Host.FillDisk},
+		Undo: Act{Name: "free-disk", Help: "undo fill-disk", Do: Host.FreeDisk}, Effect: Slow, OnEtcd: true, Needs: "data-disks", Often: 1,
 	},
 	{
 		Act:    Act{Name: "kill-etcd", Help: "kill etcd (SIGKILL); the kubelet starts it again", Do: signalEtcd(unix.SIGKILL)},
@@ -167,21 +184,43 @@ var All = []Fault{
 	{
 		Act: Act{
 			Name: "cut-link", Help: "silently drop all traffic of port 2380 between the host and PEER",
-			Do: func(h Host) error { return h.CutLink(true) }, Early: true, Link: true,
+			Do: func(h Host) error { return h.DamageLink(network.Damage{}, true) }, Early: true, Link: true,
 		},
 		Undo: healLink, Often: 10,
 	},
 	{
 		Act: Act{
 			Name: "cut-link-to", Help: "silently drop the host's connections to port 2380 of PEER; those of PEER pass",
-			Do: func(h Host) error { return h.CutLink(false) }, Early: true, Link: true,
+			Do: func(h Host) error { return h.DamageLink(network.Damage{}, false) }, Early: true, Link: true,
 		},
 		Undo: healLink, Often: 4,
+	},
+	{Act: damageLink("lossy-link", "drop 30 % of the packets", network.Damage{Loss: 0.3}), Undo: healLink, Often: 3},
+	{Act: damageLink("narrow-link", "drop the frames above 1,400 bytes", network.Damage{MaxFrame: 1400}), Undo: healLink, Often: 2},
+	{Act: damageLink("slow-link", "add 700 ms each way to the packets", network.Damage{Delay: 700 * time.Millisecond}), Undo: healLink, Often: 2},
+	{
+		Act:  damageLink("flap-link", "drop, for 5 s of every 15 s, all packets", network.Damage{Down: 5 * time.Second, Every: 15 * time.Second}),
+		Undo: healLink, Often: 2,
+	},
+	{
+		Act:  damageLink("poor-link", "drop 1 %, and add 15 ms each way to the rest, of the packets", network.Damage{Loss: 0.01, Delay: 15 * time.Millisecond}),
+		Undo: healLink, Bearable: true,
 	},
 	{
 		Act:  Act{Name: "hold-boot", Help: "keep the host that the cloud makes for a Machine to come powered off, until start", Do: Host.HoldBoot, Early: true},
 		Undo: start,
 	},
+}
+
+func slowDisk(name, help string, delay time.Duration) Act {
+	return Act{Name: name, Help: help + "; needs strace and --fsync", Do: func(h Host) error { return h.SlowDisk(delay) }}
+}
+
+func damageLink(name, help string, damage network.Damage) Act {
+	return Act{
+		Name: name, Help: help + " of port 2380 between the host and PEER",
+		Do: func(h Host) error { return h.DamageLink(damage, true) }, Early: true, Link: true,
+	}
 }
 
 func signalEtcd(signal syscall.Signal) func(Host) error {

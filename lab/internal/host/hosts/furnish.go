@@ -25,6 +25,9 @@ func (h *Host) furnish(now time.Time) error {
 	} else if !errors.Is(err, os.ErrNotExist) {
 		return fmt.Errorf("look for the host's folder: %w", err)
 	}
+	if err := h.mountDataDisk(); err != nil {
+		return err
+	}
 	machineID := make([]byte, 16)
 	// Since Go 1.24 this does not fail.
 	_, _ = rand.Read(machineID)

@@ -364,7 +364,7 @@ func (h *Host) removeDisk() error {
 	h.disk.Lock()
 	defer h.disk.Unlock()
 	h.removed = true
-	if err := os.RemoveAll(h.folder); err != nil {
+	if err := errors.Join(h.unmountDataDisk(), os.RemoveAll(h.folder)); err != nil {
 		return fmt.Errorf("remove the disk of %s: %w", h.Name, err)
 	}
 	return nil

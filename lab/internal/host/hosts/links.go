@@ -2,32 +2,39 @@ package hosts
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/network"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/process"
 )
 
-// CutLink drops the connections that one host makes to the peer port of another. The cut is bound to the two names,
-// so it outlasts reboots and new addresses, and the hosts need not exist yet.
-func (m *Manager) CutLink(from, to string) error {
+// DamageLink harms the connections that one host makes to the peer port of another. The damage is bound to the two
+// names, so it outlasts reboots and new addresses, and the hosts need not exist yet.
+func (m *Manager) DamageLink(from, to string, damage network.Damage) (err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.filter(append(slices.Clone(m.cut), network.Link{From: m.group(from), To: m.group(to)}))
+	if m.relay == nil && damage != (network.Damage{}) {
+		if m.relay, err = network.NewRelay(hostinit.PeerPort); err != nil {
+			return err
+		}
+	}
+	damaged := maps.Clone(m.damaged)
+	damaged[network.Link{From: m.group(from), To: m.group(to)}] = damage
+	return m.filter(damaged)
 }
 
-// HealLink undoes CutLink in both directions.
+// HealLink undoes DamageLink in both directions.
 func (m *Manager) HealLink(one, other string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	a, b := m.group(one), m.group(other)
-	return m.filter(slices.DeleteFunc(slices.Clone(m.cut), func(link network.Link) bool {
-		return link == network.Link{From: a, To: b} || link == network.Link{From: b, To: a}
-	}))
+	a, b, damaged := m.group(one), m.group(other), maps.Clone(m.damaged)
+	delete(damaged, network.Link{From: a, To: b})
+	delete(damaged, network.Link{From: b, To: a})
+	return m.filter(damaged)
 }
 
 // group returns the number that marks the cables of the host with that name. The caller holds m.mu.
@@ -38,10 +45,10 @@ func (m *Manager) group(name string) uint32 {
 	return m.groups[name]
 }
 
-// filter has the bridge cut exactly these links. The caller holds m.mu.
-func (m *Manager) filter(cut []network.Link) error {
+// filter has the bridge damage exactly these links. The caller holds m.mu.
+func (m *Manager) filter(damaged map[network.Link]network.Damage) error {
 	rules := filepath.Join(m.settings.Folder, "..", "links.nft")
-	if err := os.WriteFile(rules, []byte(network.LinkFilter(cut, hostinit.PeerPort)), 0o644); err != nil {
+	if err := os.WriteFile(rules, []byte(network.LinkFilter(damaged, hostinit.PeerPort)), 0o644); err != nil {
 		return fmt.Errorf("write the bridge's filter: %w", err)
 	}
 	log, err := os.Create(rules + ".log")
@@ -59,6 +66,8 @@ func (m *Manager) filter(cut []network.Link) error {
 	if started.ExitCode() != 0 {
 		return fmt.Errorf("load the bridge's filter, which needs nftables' bridge family: %s", process.Tail(log.Name(), 5))
 	}
-	m.cut = cut
+	if m.damaged = damaged; m.relay != nil {
+		m.relay.Set(damaged)
+	}
 	return nil
 }

@@ -59,6 +59,8 @@ type Settings struct {
 	KubeAuthority *certs.Authority
 	// UserNamespace says that the lab runs without real root.
 	UserNamespace bool
+	// DataDisks gives each host a file system of its own for etcd, in memory, which can be filled.
+	DataDisks bool
 }
 
 // Manager owns the hosts.
@@ -68,14 +70,17 @@ type Manager struct {
 	mu    sync.Mutex
 	hosts map[string]*Host
 	used  map[netip.Addr]bool
-	// groups has a number for each host name, and cut the links that the bridge drops.
-	groups map[string]uint32
-	cut    []network.Link
+	// groups has a number for each host name, and damaged the links that the bridge drops. relay is nil until
+	// one of them is half broken.
+	groups  map[string]uint32
+	damaged map[network.Link]network.Damage
+	relay   *network.Relay
 }
 
 // NewManager returns a Manager without hosts.
 func NewManager(settings Settings) *Manager {
 	m := &Manager{settings: settings, hosts: map[string]*Host{}, used: map[netip.Addr]bool{}, groups: map[string]uint32{}}
+	m.damaged = map[network.Link]network.Damage{}
 	for _, network := range settings.Networks {
 		m.used[network.Addr()] = true
 	}

@@ -118,7 +118,8 @@ func SetUpGuest(addresses []netip.Prefix, gateways []netip.Addr) error {
 	if err := AddAddresses(addresses); err != nil {
 		return err
 	}
-	if err := netlink.LinkSetUp(link); err != nil {
+	// A wire has no packets of 64 kB, and a lossy link would drop those as one.
+	if err := errors.Join(netlink.LinkSetGSOMaxSegs(link, 1), netlink.LinkSetUp(link)); err != nil {
 		return fmt.Errorf("bring %s up: %w", GuestInterface, err)
 	}
 	// The kubelet looks for a default route to find its own address.

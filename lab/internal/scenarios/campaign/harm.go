@@ -30,6 +30,10 @@ func (w *walker) fault(f faults.Fault) {
 		w.etcdRuns(h)
 	}
 	w.step("%s: {host: %s}", f.Name, h.name)
+	if f.Needs != "" {
+		// Such a fault shows only after some syncs, and what the operator does sooner is not judged.
+		w.step("sleep: {for: 20s}")
+	}
 	if f.Undo.Name != "" {
 		w.begin(h, harm, func() { w.step("%s: {host: %s}", f.Undo.Name, h.name) })
 		return
@@ -67,7 +71,7 @@ func (w *walker) cutLink(f faults.Fault) {
 
 // anyCut draws one of the faults of links.
 func (w *walker) anyCut() faults.Fault {
-	return pick(w.random, slices.DeleteFunc(slices.Clone(faults.All), func(f faults.Fault) bool { return !f.Link }))
+	return pick(w.random, slices.DeleteFunc(slices.Clone(faults.All), func(f faults.Fault) bool { return !f.Link || f.Bearable }))
 }
 
 func (w *walker) cut(f faults.Fault, host, peer string) {

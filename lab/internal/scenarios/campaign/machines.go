@@ -151,7 +151,7 @@ func (w *walker) destroy() {
 // linksRecover waits until TCP has retried on links that were cut. Until then the hosts that stay may be no majority.
 func (w *walker) linksRecover() {
 	if slices.ContainsFunc(w.steps, func(step string) bool { return strings.HasPrefix(step, "heal-link") }) {
-		w.step("sleep: {for: 45s}")
+		w.step("sleep: {for: 70s}")
 	}
 }
 

@@ -28,7 +28,7 @@ var (
 	chores = []string{
 		"redeploy", "change a setting", "rotate the CA", "defragment", "outdate the guards", "add-address", "replace", "replace by command", shrinkMove,
 	}
-	obstacles = []string{"cut-link", "cut-link-to", "drain and switch off", "hold"}
+	obstacles = []string{"cut-link", "cut-link-to", "lossy-link", "narrow-link", "crawl-disk", "drain and switch off", "hold"}
 )
 
 // fullRound is the number of consecutive walks that take every move between them.
@@ -91,6 +91,8 @@ func faultMove(f faults.Fault) move {
 	case f.Link:
 		m.seconds, m.take = 20, func(w *walker) { w.cutLink(f) }
 		m.possible = func(w *walker) bool { return w.mayHarm() && len(w.named()) > 1 }
+	case f.Needs != "":
+		m.seconds = 35
 	case f.Moves && f.Effect == faults.None:
 		m.seconds, m.asks, m.take = 60, []string{"NewAddress"}, func(w *walker) { w.addAddress(f) }
 		m.possible = func(w *walker) bool { return w.room() && len(w.voting()) > 0 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/faults"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 )
 
@@ -357,6 +358,13 @@ func (w *walker) text(name string, seed int64) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "name: %s\nabout: 'A random walk of %d moves, from seed %d: %s.'\n", name, w.moved, seed, strings.Join(w.taken, ", "))
 	fmt.Fprintf(&text, "control-planes: %d\noperator-pod: true\n", w.first)
+	needs := map[string]bool{"": true}
+	for _, f := range faults.All {
+		if !needs[f.Needs] && slices.ContainsFunc(w.steps, func(step string) bool { return strings.HasPrefix(step, f.Name+":") }) {
+			needs[f.Needs] = true
+			fmt.Fprintf(&text, "%s: true\n", f.Needs)
+		}
+	}
 	fewest := w.first
 	if slices.Contains(w.taken, shrinkMove) {
 		fewest = 3

@@ -101,7 +101,7 @@ func (p *Player) host(background context.Context, act string, step *scenario.Hos
 	if harm.Effect >= faults.Slow && !undone {
 		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.HostDown, Subject: host})
 	}
-	if harm.Link && !undone {
+	if harm.Link && !undone && !harm.Bearable {
 		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.LinkCut, Subject: host, Peer: step.Peer})
 	}
 	request := control.Request{Operation: control.Host, Name: host, Action: act, Peer: step.Peer, Stop: step.Stop.Or(0), Every: step.Every.Or(0)}

@@ -25,8 +25,10 @@ type Scenario struct {
 	IPFamilies []string `yaml:"ip-families"`
 	// PrivateEtcd keeps the API server's data out of the managed cluster.
 	PrivateEtcd bool `yaml:"private-etcd"`
-	// Fsync makes etcd wait for the disk, as --fsync does. The slow-disk fault needs it.
+	// Fsync makes etcd wait for the disk, as --fsync does. The faults of slow disks need it.
 	Fsync bool `yaml:"fsync"`
+	// DataDisks gives each etcd a file system of its own, in memory. The fill-disk fault needs it.
+	DataDisks bool `yaml:"data-disks"`
 	// MachineSet runs the operator of ControlPlaneMachineSets.
 	MachineSet bool `yaml:"machine-set"`
 	// ClusterAPI runs the Machine controller of Cluster API. A Machine migrates when its spec.authoritativeAPI changes.

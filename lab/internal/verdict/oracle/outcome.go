@@ -19,6 +19,10 @@ const (
 	settled = 3 * time.Second
 	// lossGrace is how long quorum or a voter may be missing before that counts: an election, on a busy machine.
 	lossGrace = 10 * time.Second
+	// A cluster that acknowledges fewer than usefulWrites in usefulSpan is of no use, although it has quorum now and then.
+	// The weakest load asks for twelve times as many.
+	usefulWrites = 20
+	usefulSpan   = 20 * time.Second
 )
 
 // The claims about outcomes.
@@ -69,6 +73,7 @@ func (j *judge) follow(a action, until time.Duration, actions []action) (lost, f
 		return nil, nil
 	}
 	writes := j.acknowledgements()
+	wasUseful := writesBetween(writes, a.at-usefulSpan, a.at) >= 3*usefulWrites
 	wrong := newLasting(lossGrace)
 	// since says from when each voter has not answered.
 	since := map[string]time.Duration{}
@@ -106,10 +111,15 @@ func (j *judge) follow(a action, until time.Duration, actions []action) (lost, f
 		}
 		// One or two voters have no quorum while one of them restarts. A write proves a quorum that the lab was too slow to see.
 		quorum := healthy >= facts.Quorum(voters)
-		gone := !quorum && (voters > 2 || planned == 0) && !writtenBetween(writes, f.At-stepGrace, f.At)
+		gone := !quorum && (voters > 2 || planned == 0) && writesBetween(writes, f.At-stepGrace, f.At) == 0
 		if wrong.observe("quorum", f.At, gone) {
 			from := f.At - lossGrace
 			return []fault{faultAt(times(a.at, from), "%s; from %s on %d of %d voters were healthy", a, seconds(from), healthy, voters)}, nil
+		}
+		if from := f.At - usefulSpan; from >= a.at && f.At <= j.Load.To && (voters > 2 || planned == 0) && wasUseful {
+			if n := writesBetween(writes, from, f.At); n < usefulWrites {
+				return []fault{faultAt(times(a.at, from), "%s; from %s on only %d writes were acknowledged in %s", a, seconds(from), n, usefulSpan)}, nil
+			}
 		}
 		if wrong.observe("voters", f.At, quorum && len(missing) > allowed) && fewer == nil {
 			from := f.At - lossGrace
@@ -145,7 +155,8 @@ func (j *judge) awayByPlan(m facts.Member, from time.Duration, now facts.Facts, 
 	return slices.ContainsFunc(actions, func(a action) bool { return a.stops == m.Name && (from-a.at).Abs() <= stopTime })
 }
 
-func writtenBetween(writes []time.Duration, from, to time.Duration) bool {
-	i, _ := slices.BinarySearch(writes, from)
-	return i < len(writes) && writes[i] <= to
+func writesBetween(writes []time.Duration, from, to time.Duration) int {
+	first, _ := slices.BinarySearch(writes, from)
+	end, _ := slices.BinarySearch(writes, to+1)
+	return end - first
 }

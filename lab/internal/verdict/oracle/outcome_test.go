@@ -132,6 +132,18 @@ func (s *story) writes() *story {
 	return s
 }
 
+// load has twelve writes a second, and from some time on only one every few seconds.
+func (s *story) load(until, then time.Duration) *story {
+	s.Load.To = storyEnd * second
+	for at := time.Duration(0); at < s.Load.To; at += second / 12 {
+		s.Operations = append(s.Operations, history.Operation{Kind: history.Put, Outcome: history.Acknowledged, Return: at})
+		if at >= until*second {
+			at += then * second
+		}
+	}
+	return s
+}
+
 func TestActionsAreJudgedByWhatFollows(t *testing.T) {
 	const (
 		quorum, voters = keepsQuorumClaim, keepsVotersClaim
@@ -149,6 +161,9 @@ func TestActionsAreJudgedByWhatFollows(t *testing.T) {
 		"the same, cut by a command":        {s().step(10, byHand).install(50, "ma").outage(50, 70), quorum, "the restart of ma"},
 		"an election after a restart":       {story: s().install(50, "ma").outage(50, 55)},
 		"writes while the lab sees nobody":  {story: s().install(50, "ma").outage(50, 70).writes()},
+		"writes at a useful rate":           {story: s().install(50, "ma").load(50, 0)},
+		"writes only now and then":          {s().install(50, "ma").load(50, 2), quorum, "writes were acknowledged"},
+		"writes that were rare before":      {story: s().install(50, "ma").load(10, 2)},
 		"two restarts at once":              {s().install(50, "mb").install(52, "mc").outage(52, 70), quorum, "the restart of mb"},
 		"a crash, which is no action":       {story: s().restart(50, "ma").outage(50, 70)},
 		"a fault during a restart":          {story: s().install(50, "mb").off(55, "mc").outage(55, 70)},
