@@ -55,8 +55,8 @@ func TestGuardPod(t *testing.T) {
 			"capabilities": object{"drop": []any{"ALL"}},
 		}},
 		"it is Ready while etcd on its node answers": {containers[0].(object), []string{"readinessProbe"}, object{
-			"httpGet":       object{"scheme": "HTTPS", "host": "NODE_ADDRESS", "port": 9980.0, "path": "/readyz"},
-			"periodSeconds": 5.0, "timeoutSeconds": 5.0, "successThreshold": 1.0, "failureThreshold": 3.0,
+			"httpGet":       object{"scheme": "HTTPS", "host": "NODE_ADDRESS", "port": 9980.0, "path": "/readyz?carries=true"},
+			"periodSeconds": 2.0, "timeoutSeconds": 5.0, "successThreshold": 1.0, "failureThreshold": 3.0,
 		}},
 		"its image is given": {containers[0].(object), []string{"image"}, "GUARD_IMAGE"},
 	} {

@@ -1,6 +1,6 @@
 # One of these runs on each control-plane node that hosts a voter. It is Ready
-# while etcd on its node answers, so that the disruption budget over the guards
-# is a budget over etcd members. Placeholders: see bindata/doc.go.
+# while that member can carry the quorum, so that the disruption budget over the
+# guards is a budget over etcd members. Placeholders: see bindata/doc.go.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -51,7 +51,7 @@ spec:
         scheme: HTTPS
         host: NODE_ADDRESS
         port: 9980
-        path: /readyz?wait=true
+        path: /readyz?carries=true&wait=true
       periodSeconds: 1
       timeoutSeconds: 3600
       # A restart of this container would cure nothing.
@@ -61,8 +61,9 @@ spec:
         scheme: HTTPS
         host: NODE_ADDRESS
         port: 9980
-        path: /readyz
-      periodSeconds: 5
+        path: /readyz?carries=true
+      # The host takes 7 s to find that its member cannot serve. Together that stays below 20 s.
+      periodSeconds: 2
       timeoutSeconds: 5
       successThreshold: 1
       failureThreshold: 3

@@ -181,9 +181,17 @@ spec:
     - --key=/etc/kubernetes/static-pod-certs/secrets/etcd-all-certs/etcd-serving-metrics-$(NODE_NAME).key
     - --tls-min-version=TLS_MIN_VERSION
     - --cipher-suites=CIPHER_SUITES
-    env: [*node]
+    env: [*node, {name: ALIVE_FILE, value: /dev/shm/etcd-metrics-alive}]
     ports:
     - {name: proxy-metrics, containerPort: 9979, hostPort: 9979, protocol: TCP}
+    # The probes of the helpers do not ask etcd. A process that hangs does not act on SIGTERM either.
+    livenessProbe:
+      exec: {command: [rm, /dev/shm/etcd-metrics-alive]}
+      initialDelaySeconds: 10
+      periodSeconds: 20
+      timeoutSeconds: 10
+      failureThreshold: 2
+      terminationGracePeriodSeconds: 2
     resources: {requests: {cpu: 5m, memory: 20Mi}}
     terminationMessagePolicy: FallbackToLogsOnError
     securityContext: &reader {<<: *writer, readOnlyRootFilesystem: true}
@@ -206,6 +214,13 @@ spec:
     env: [*node]
     ports:
     - {name: readyz, containerPort: 9980, hostPort: 9980, protocol: TCP}
+    livenessProbe:
+      httpGet: {scheme: HTTPS, host: 127.0.0.1, port: 9980, path: /livez}
+      initialDelaySeconds: 10
+      periodSeconds: 10
+      timeoutSeconds: 10
+      failureThreshold: 3
+      terminationGracePeriodSeconds: 2
     resources: {requests: {cpu: 10m, memory: 30Mi}}
     terminationMessagePolicy: FallbackToLogsOnError
     securityContext: *reader
@@ -216,6 +231,15 @@ spec:
     image: ETCD_IMAGE
     imagePullPolicy: IfNotPresent
     command: [/bin/bash, -c, *exec, /etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member, backup, --hourly, /var/lib/etcd-auto-backup]
+    env: [{name: ALIVE_FILE, value: /dev/shm/etcd-backup-alive}]
+    # A restart costs the backup that is being taken, so it gets longer.
+    livenessProbe:
+      exec: {command: [rm, /dev/shm/etcd-backup-alive]}
+      initialDelaySeconds: 10
+      periodSeconds: 20
+      timeoutSeconds: 10
+      failureThreshold: 3
+      terminationGracePeriodSeconds: 2
     resources: {requests: {cpu: 5m, memory: 30Mi}}
     terminationMessagePolicy: FallbackToLogsOnError
     securityContext: *reader

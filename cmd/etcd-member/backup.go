@@ -84,6 +84,7 @@ The data of a member that is cut off may be old: then the names of the files say
 			folder := arguments[0]
 			c.Node = nodeOf(c.TLS)
 			if hourly {
+				go showAlive()
 				go space.Run(command.Context(), space.Config{
 					Endpoint: c.Endpoint, TLS: c.TLS, Now: c.Now, Log: c.Log, Peers: leave.PeersOf(c.TLS, host),
 					DiskFree: func(ctx context.Context) (int64, error) { return space.DiskFree(ctx, c.DataDirectory, c.TLS) },

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"log/slog"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -23,6 +24,8 @@ const (
 	localHTTP = "http://127.0.0.1:9977"
 
 	dataDirectory = "/var/lib/etcd"
+	// aliveInterval is well below the period of the probes of showAlive.
+	aliveInterval = 5 * time.Second
 )
 
 func healthCommand() *cobra.Command {
@@ -49,8 +52,12 @@ func healthCommand() *cobra.Command {
 					return data.Cluster, data.Member
 				},
 			}
+			weakness, stopped := status.MeasureMember(command.Context(), r.HostFolder)
+			defer stopped()
+			c.Weakness = weakness
 			c.Handlers = map[string]http.Handler{
-				serve.StatusPath: status, serve.LinksPath: serve.Links{TLS: c.TLS}, serve.VotesPath: serve.VotesIn(r.DataDirectory),
+				serve.StatusPath: status, serve.LinksPath: serve.MeasuredLinks(command.Context(), c.TLS),
+				serve.VotesPath: serve.VotesIn(r.DataDirectory),
 			}
 			go status.WatchSyncs(command.Context(), facts.SyncPeriod)
 			go func() {
@@ -63,7 +70,7 @@ func healthCommand() *cobra.Command {
 		},
 	})
 	command.Flags().StringVar(&r.HostFolder, "host-dir", "", "directory for the host's state")
-	command.Flags().BoolVar(&c.PrivateFiles, "require-client-cert", false, "require a client certificate on all routes but /readyz and /healthz")
+	command.Flags().BoolVar(&c.PrivateFiles, "require-client-cert", false, "require a client certificate on all routes but /readyz, /healthz and /livez")
 	require(command, "host-dir")
 	return command
 }
@@ -76,8 +83,21 @@ func metricsCommand() *cobra.Command {
 	return serveCommand(&c, &cobra.Command{
 		Use:   "metrics",
 		Short: "Serve the metrics of etcd and of its backups to clients with a valid certificate",
-		RunE:  func(command *cobra.Command, _ []string) error { return serve.Run(command.Context(), c) },
+		RunE: func(command *cobra.Command, _ []string) error {
+			go showAlive()
+			return serve.Run(command.Context(), c)
+		},
 	})
+}
+
+// showAlive is for the containers that have no port which the kubelet may use (rule R12.4). Their liveness probe removes a
+// file in memory, and fails unless that has been made again.
+func showAlive() {
+	for path := os.Getenv("ALIVE_FILE"); path != ""; time.Sleep(aliveInterval) {
+		if err := os.WriteFile(path, nil, 0o600); err != nil {
+			slog.Error("cannot answer the liveness probe, so the kubelet may restart this container", "error", err)
+		}
+	}
 }
 
 func serveCommand(c *serve.Config, command *cobra.Command) *cobra.Command {

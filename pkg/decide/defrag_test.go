@@ -61,7 +61,7 @@ func TestWhoIsDefragmented(t *testing.T) {
 		{"nobody while one does not answer", []world.Edit{fragmented(world.B), world.Unhealthy(world.C, time.Second)},
 			defrag.NoStep, "", reason.DefragmentationWaitsForVoter},
 		{"nobody while a node is drained", []world.Edit{fragmented(world.B), world.Cordoned(world.C)}, defrag.NoStep, "", reason.DefragmentationWaitsForVoter},
-		{"nobody while a guard is missing", []world.Edit{fragmented(world.B), world.Guard(world.C, func(g *facts.Guard) { g.Ready = false })},
+		{"nobody while a guard is missing", []world.Edit{fragmented(world.B), world.GuardGone(world.C)},
 			defrag.NoStep, "", reason.DefragmentationWaitsForVoter},
 		{"nobody while a revision is installed", []world.Edit{fragmented(world.B), newRevision}, defrag.NoStep, "", reason.DefragmentationWaits},
 		{"nobody while a machine is replaced", []world.Edit{fragmented(world.B), world.Deleting(world.C)}, defrag.NoStep, "", reason.DefragmentationWaits},

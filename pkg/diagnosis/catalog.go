@@ -30,6 +30,7 @@ var kinds = [][2]string{
 	{"LearnerStuck", "a learner is older than 30 minutes"},
 	{"TooFewMembers", "there are fewer voters than desired"},
 	{"PeerLinkBroken", "the operator reports that [one member cannot connect to another](troubleshooting.md#a-link-between-members-is-broken)"},
+	{memberWeak, "the operator reports that [a member cannot carry the quorum](troubleshooting.md#a-member-cannot-carry-the-quorum)"},
 	{"Crashed", "etcd is down after a fatal line or a termination message that no other code is for"},
 	{"ContainerWaiting", "a container cannot start, or has been starting for 30 minutes"},
 	{"OOMKilled", "in the last hour, or in the last day after 3 restarts"},

@@ -45,6 +45,7 @@ var explains = map[string]string{
 	"OOMKilled":           absence + slowness,
 	"DiskFull":            stop,
 	"DiskFault":           stop + " SlowDisk",
+	memberWeak:            "MemberDown MemberBehind LearnerStuck",
 	"PeerLinkBroken":      absence + slowness + "PeerNetwork",
 	peerUnreachable:       absence + slowness + "PeerNetwork",
 	slowDisk:              absence + slowness + "PeerNetwork SlowCompaction",

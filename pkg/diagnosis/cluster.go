@@ -76,6 +76,8 @@ type member struct {
 	unhealthy bool
 	// falseVoter: it counts as a learner, although the list has it as a voter.
 	falseVoter bool
+	// weakness is why it cannot carry the quorum, if that is worth a report.
+	weakness facts.Weakness
 }
 
 type state int
@@ -139,7 +141,7 @@ func (c *cluster) addMembers(probes []observe.Probe) {
 			Member: Member{ID: uint64(known.ID), Name: known.Name, PeerURLs: known.PeerURLs, Learner: known.Learner},
 			// The pod has the member's name, also while its owner is unknown or ambiguous.
 			Owner: known.Owner, node: cmp.Or(string(known.NodeName), known.Name), unhealthy: known.CountsAs() == facts.Unhealthy,
-			falseVoter: known.FalseVoter,
+			falseVoter: known.FalseVoter, weakness: c.known.Fault(known),
 		}
 		m.ClientURLs = facts.First(c.Members, func(row Member) bool { return row.ID == m.ID }).ClientURLs
 		m.probe = facts.First(probes, func(p observe.Probe) bool { return p.Member == known.ID })

@@ -17,7 +17,7 @@ import (
 var checks = []func(*cluster) []Finding{
 	splitBrain, unlistedMembers, alarms, exitReasons, waitingContainers, quorumLost, revisionsDiffer, certificates, kubeletCertificates,
 	duplicateNames, duplicateAddresses, movedAddresses, falseVoters, votersThatLearn,
-	brokenLinks, membersDown, membersBehind, noLeader, nodeConditions, restarts, databaseSize, fragmentation,
+	brokenLinks, weakMembers, membersDown, membersBehind, noLeader, nodeConditions, restarts, databaseSize, fragmentation,
 	loggedTroubles, logEvents, largeReads, latencies, slowAnswers,
 	memberCount, nodeCount, learners, conditions, alerts, otherWarnings,
 }

@@ -12,6 +12,9 @@ import (
 // linksDegraded is the operator's condition about broken links.
 const linksDegraded = "EtcdPeerLinksDegraded"
 
+// memberWeak is the code of the findings of weakMembers.
+const memberWeak = "MemberWeak"
+
 // makeView states the best case for the gate, so that a finding claims only what is proved: a member counts as healthy
 // unless it is known not to be, and a link works unless it is reported as broken and nothing contradicts that.
 func (c *cluster) makeView() {
@@ -19,6 +22,7 @@ func (c *cluster) makeView() {
 	for _, m := range c.members {
 		member := facts.Member{
 			ID: facts.MemberID(m.ID), Name: m.name, Learner: m.Learner, Started: true, Health: facts.Healthy, Corrupt: facts.False,
+			Weakness: m.weakness,
 		}
 		if m.unhealthy {
 			member.Health = facts.Unhealthy
@@ -76,7 +80,7 @@ func (c *cluster) contradicts(m, peer *member) string {
 func brokenLinks(c *cluster) []Finding {
 	var found []Finding
 	cite := func(l facts.Link) Citation {
-		return c.cite(Source(c.LinksFrom), "%s: %s", gate.AboutLink(c.view, l).Subject, l.Error)
+		return c.cite(Source(c.LinksFrom), "%s to %s: %s", c.view.Member(l.From).Label(), c.view.Member(l.To).Label(), l.Error)
 	}
 	links := c.view.BrokenLinks()
 	for i, l := range links {
@@ -86,13 +90,34 @@ func brokenLinks(c *cluster) []Finding {
 		}
 		about := gate.AboutLink(c.view, l)
 		f := Finding{
-			Code: string(about.Reason), Severity: Critical, Message: about.Message(), Remedy: about.Unblock() + c.caution(),
+			Code: string(reason.PeerLinkBroken), Severity: Critical, Message: about.Message(), Remedy: about.Unblock() + c.caution(),
 			Members:  []string{c.view.Member(l.From).Name, c.view.Member(l.To).Name},
 			Evidence: []Citation{cite(l)},
 		}
 		if back > i {
 			f.Message += "; the other direction fails too"
 			f.Evidence = append(f.Evidence, cite(links[back]))
+		}
+		if c.LinksStale {
+			f.Severity, f.Message = Warning, "the operator's last report, which may be out of date, says that "+f.Message
+		}
+		found = append(found, f)
+	}
+	return found
+}
+
+// weakMembers gives a finding for each member that its host has found unable to carry the quorum. The hosts of the
+// stock operator measure nothing, so a report is then left over from before a rollback.
+func weakMembers(c *cluster) []Finding {
+	var found []Finding
+	for _, m := range c.members {
+		if m.weakness == "" || c.Stock {
+			continue
+		}
+		about := gate.AboutWeakness(m.name, m.weakness)
+		f := Finding{
+			Code: memberWeak, Severity: Critical, Members: []string{m.name}, Message: about.Message(), Remedy: about.Unblock(),
+			Evidence: []Citation{c.cite("the host's measurements", "%s: %s", m.name, m.weakness)},
 		}
 		if c.LinksStale {
 			f.Severity, f.Message = Warning, "the operator's last report, which may be out of date, says that "+f.Message

@@ -327,7 +327,7 @@ func (b *builder) passing(g *Guard) Text {
 			drained.HealthyVoters, drained.Voters, facts.Quorum(drained.Voters))
 	}
 	for _, h := range b.Guard.Holds {
-		if h.Reason == reason.WaitingForPeerLink {
+		if blocksSome(h.Reason) {
 			lets += "; " + h.Message()
 		}
 	}

@@ -17,11 +17,15 @@ type BrokenLink struct {
 	To     string `json:"to"`
 	ToID   string `json:"toID"`
 	Error  string `json:"error"`
+	// Weakness is set for a link that is half broken.
+	Weakness facts.Weakness `json:"weakness,omitempty"`
 }
 
 func brokenLinks(v *facts.View) (all []BrokenLink) {
 	for _, l := range v.BrokenLinks() {
-		all = append(all, BrokenLink{v.Member(l.From).Label(), l.From.String(), v.Member(l.To).Label(), l.To.String(), l.Error})
+		all = append(all, BrokenLink{
+			v.Member(l.From).Label(), l.From.String(), v.Member(l.To).Label(), l.To.String(), l.Error, l.Weakness.Lasting(),
+		})
 	}
 	return all
 }
@@ -37,7 +41,8 @@ func (e *Explanation) addLinks(evidence *diagnosis.Evidence) {
 		from, _ := strconv.ParseUint(l.FromID, 16, 64)
 		to, _ := strconv.ParseUint(l.ToID, 16, 64)
 		evidence.Links = append(evidence.Links, facts.Link{
-			From: facts.MemberID(from), To: facts.MemberID(to), Reaches: facts.False, Error: l.Error, FailedFor: facts.LinkBrokenAfter,
+			From: facts.MemberID(from), To: facts.MemberID(to), Reaches: facts.False, Error: l.Error, Weakness: l.Weakness,
+			FailedFor: facts.LinkBrokenAfter,
 		})
 	}
 }
@@ -56,9 +61,10 @@ func (e *Explanation) LinksOutdated() bool {
 	return e.Diagnosis.LinksJudged && !slices.Equal(known, found)
 }
 
-// spare returns the nodes whose drain the operator lets pass although a broken link blocks all evictions (rule R7.4).
+// spare returns the nodes whose drain the operator lets pass although a broken link or a weak voter blocks all
+// evictions (rule R7.4).
 func (b *builder) spare(g *Guard) (nodes []string) {
-	if len(g.Holds) == 0 || slices.ContainsFunc(g.Holds, func(h Hold) bool { return h.Reason != string(reason.WaitingForPeerLink) }) {
+	if len(g.Holds) == 0 || slices.ContainsFunc(g.Holds, func(h Hold) bool { return !blocksSome(reason.Reason(h.Reason)) }) {
 		return nil
 	}
 	for _, m := range b.view.SortedMembers {
@@ -67,4 +73,9 @@ func (b *builder) spare(g *Guard) (nodes []string) {
 		}
 	}
 	return nodes
+}
+
+// blocksSome reports whether the gate has refused the drain of one node for a Reason that need not apply to the others.
+func blocksSome(r reason.Reason) bool {
+	return r == reason.WaitingForPeerLink || r == reason.WaitingForWeakVoter
 }

@@ -76,13 +76,13 @@ func (e *Explanation) calm() bool {
 }
 
 // grave reports whether the diagnosis has found something that should keep everybody from draining a node. A broken
-// link is left to the gate.
+// link and a weak member are left to the gate.
 func (e *Explanation) grave() bool {
 	if e.Diagnosis == nil {
 		return false
 	}
 	rest := diagnosis.Report{Findings: slices.DeleteFunc(slices.Clone(e.Diagnosis.Findings), func(f diagnosis.Finding) bool {
-		return f.Code == string(reason.PeerLinkBroken)
+		return f.Code == string(reason.PeerLinkBroken) || f.Code == "MemberWeak"
 	})}
 	return rest.Grave()
 }

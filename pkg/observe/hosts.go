@@ -2,6 +2,7 @@ package observe
 
 import (
 	"cmp"
+	"encoding/json"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -39,6 +40,29 @@ func exitStatus(container *corev1.ContainerStatus) facts.HostStatus {
 		return facts.ReadTerminationMessage(ended.Message)
 	}
 	return facts.HostStatus{}
+}
+
+// ReportedWeakness is the part of a member's line in MembersConfigMap that says why it cannot carry the quorum (rule R21.4).
+type ReportedWeakness struct {
+	Weakness facts.Weakness `json:"weakness,omitempty"`
+}
+
+// convertWeaknesses gives each member what its host has measured (rule R21.6). The operator's last report stands for a
+// host that does not answer, or is not asked, as in a must-gather.
+func (c *conversion) convertWeaknesses() {
+	table := c.Objects.Members
+	if c.Etcd.Hosts == nil && !table.Exists.Holds() {
+		return
+	}
+	for _, m := range facts.NewView(&c.s).SortedMembers {
+		host := c.Etcd.Hosts[cmp.Or(m.NodeName, facts.NodeName(m.Name))]
+		var reported ReportedWeakness
+		if table.Exists.Holds() && (c.Etcd.Hosts == nil || host.Error != "") {
+			// A line that cannot be parsed reports nothing.
+			_ = json.Unmarshal([]byte(table.Value.Data[m.ID.String()]), &reported)
+		}
+		m.Measured, m.Weakness = host.Status.Measures, cmp.Or(c.memory.weakness(m.ID, host), reported.Weakness)
+	}
 }
 
 // convertDisks gives each member what its host reports about the disk (rules R18.1, R18.5).

@@ -2,10 +2,12 @@ package observe
 
 import (
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 func TestWhatAHostSaysNowAndWhatItSaidWhenItExited(t *testing.T) {
@@ -47,5 +49,52 @@ func TestWhatAHostSaysNowAndWhatItSaidWhenItExited(t *testing.T) {
 		if got.Cause != test.want || got.LostData != test.lost || got.DataDamaged != (test.lost != 0) {
 			t.Errorf("%s: got %+v", name, got)
 		}
+	}
+}
+
+// R21.6: a host that stops answering has not recovered.
+func TestTheLastWeaknessOfASilentHostStandsForAWindow(t *testing.T) {
+	now := time.Unix(1e9, 0)
+	memory := NewMemory(func() time.Time { return now })
+	says := func(w facts.Weakness) Host {
+		return Host{Status: facts.HostStatus{Format: facts.HostStatusFormat, Weakness: w}}
+	}
+	silent := Host{Error: "timeout"}
+	for i, step := range []struct {
+		host Host
+		want facts.Weakness
+	}{
+		{says(facts.WeakSlowDisk), facts.WeakSlowDisk}, {silent, facts.WeakSlowDisk}, {silent, ""},
+		{says(facts.WeakFullDisk), facts.WeakFullDisk}, {says(""), ""}, {silent, ""},
+	} {
+		now = now.Add(facts.CarryWindow / 2)
+		pass := passWithOneMember()
+		pass.Etcd.Hosts = map[facts.NodeName]Host{"n": step.host}
+		if s, _ := Snapshot(pass, memory); s.Members[0].Weakness != step.want {
+			t.Errorf("pass %d: got %q, want %q", i, s.Members[0].Weakness, step.want)
+		}
+	}
+}
+
+func TestWithoutHostsTheOperatorsReportOfAWeaknessCounts(t *testing.T) {
+	pass := passWithOneMember()
+	pass.Objects.Members = Found(&corev1.ConfigMap{Data: map[string]string{"b": `{"weakness":"FullDisk"}`}})
+	if got := convert(pass).Members[0].Weakness; got != facts.WeakFullDisk {
+		t.Errorf("got %q", got)
+	}
+	pass.Etcd.Hosts = map[facts.NodeName]Host{}
+	if got := convert(pass).Members[0].Weakness; got != "" {
+		t.Errorf("for a host of an earlier release: got %q", got)
+	}
+	pass.Etcd.Hosts["n"] = Host{Error: "timeout"}
+	if got := convert(pass).Members[0].Weakness; got != facts.WeakFullDisk {
+		t.Errorf("for a host that does not answer: got %q", got)
+	}
+}
+
+func passWithOneMember() Pass {
+	return Pass{
+		Objects: Objects{Nodes: Listed([]corev1.Node{node("n", "192.0.2.1", "node-role.kubernetes.io/master=")})},
+		Etcd:    Etcd{MemberList: facts.True, Members: []etcdclient.Member{{ID: 0xb, Name: "n", PeerURLs: []string{"https://192.0.2.1:2380"}}}},
 	}
 }

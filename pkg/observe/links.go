@@ -14,8 +14,10 @@ func (c *conversion) convertLinks() {
 	}
 	c.s.LinksAsked = c.Etcd.LinksAsked
 	for _, l := range c.Etcd.Links {
-		if l.FailedFor = 0; l.Reaches.Fails() && runs[l.To] {
-			l.FailedFor = c.memory.since(observation{subject: unlinked, member: l.From, peer: l.To})
+		key := observation{subject: unlinked, member: l.From, peer: l.To}
+		// An outage that is over may have been that of the member. It only keeps a report that was made while it lasted.
+		if l.FailedFor = 0; l.Reaches.Fails() && runs[l.To] && (l.Weakness != facts.WeakRecovering || c.memory.hadLasted(key, facts.LinkBrokenAfter)) {
+			l.FailedFor = c.memory.since(key)
 		}
 		c.s.Links = append(c.s.Links, l)
 	}

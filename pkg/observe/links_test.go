@@ -38,6 +38,29 @@ func TestALinkIsBrokenOnlyIfItKeepsFailingWhileEtcdRunsAtItsEnd(t *testing.T) {
 	}
 }
 
+// R21.4: a link also fails while the member at its end is paused.
+func TestAnOutageThatIsOverOnlyKeepsAReport(t *testing.T) {
+	for _, failedWhileItRan := range []int{0, 1, 2} {
+		now := time.Unix(1e9, 0)
+		memory := NewMemory(func() time.Time { return now })
+		var s facts.Snapshot
+		for pass := range failedWhileItRan + 3 {
+			now = now.Add(facts.LinkBrokenAfter)
+			link := facts.Link{From: 1, To: 2, Reaches: facts.False, Weakness: facts.WeakRecovering}
+			if pass < failedWhileItRan {
+				link.Weakness = facts.WeakSilent
+			}
+			s, _ = Snapshot(Pass{Etcd: Etcd{
+				MemberList: facts.True, Members: []etcdclient.Member{{ID: 1}, {ID: 2}}, Probes: []Probe{{Member: 2, Status: &etcdclient.Status{}}},
+				LinksAsked: true, Links: []facts.Link{link},
+			}}, memory)
+		}
+		if got := facts.NewView(&s).BrokenLinks(); (len(got) == 1) != (failedWhileItRan == 2) || !s.Linked(1, 2).Fails() {
+			t.Errorf("after %d passes with a failure: broken are %+v", failedWhileItRan, got)
+		}
+	}
+}
+
 // R10.6: a later release must read these entries.
 func TestTheRecordOfOpenCalls(t *testing.T) {
 	read := func(record Object[corev1.ConfigMap]) facts.Snapshot {

@@ -20,18 +20,26 @@ const (
 // Memory counts how long something was observed in every pass, without a break (rules R6.1, R6.4, R6.5, R5.3), and keeps
 // what the desired size was made of when it was last readable (rule R1.3). It is not safe for use by several goroutines: one observer has one Memory.
 type Memory struct {
-	clock  func() time.Time
-	last   time.Time
-	seen   map[observation]time.Time
-	before map[observation]time.Time
+	clock func() time.Time
+	// last is when this pass began, and previous when the one before did.
+	last, previous time.Time
+	seen           map[observation]time.Time
+	before         map[observation]time.Time
 	// applied holds, per learner, the highest applied index that it reported.
 	applied map[facts.MemberID]uint64
 	// seenHealthy has the members that some pass found healthy.
 	seenHealthy map[facts.MemberID]bool
+	// weak has the last answer of each member's host.
+	weak map[facts.MemberID]weakReport
 	// sources of the desired size, as they were last readable.
 	sources replicas.Sources
 	// grown is Snapshot.Grown of the pass before.
 	grown bool
+}
+
+type weakReport struct {
+	weakness facts.Weakness
+	at       time.Time
 }
 
 type subject uint8
@@ -53,7 +61,9 @@ type observation struct {
 // NewMemory returns a Memory that reads clock once in each pass. A clock with a monotonic reading (time.Now) keeps a
 // corrected wall clock from counting as time.
 func NewMemory(clock func() time.Time) *Memory {
-	return &Memory{clock: clock, applied: map[facts.MemberID]uint64{}, seenHealthy: map[facts.MemberID]bool{}}
+	return &Memory{
+		clock: clock, applied: map[facts.MemberID]uint64{}, seenHealthy: map[facts.MemberID]bool{}, weak: map[facts.MemberID]weakReport{},
+	}
 }
 
 // ElapsedMemory returns a Memory for a single pass over what was recorded: it has no earlier passes to count, so all that
@@ -71,7 +81,7 @@ func (m *Memory) begin() {
 	if now.Sub(m.last) > MaxGap {
 		m.before = nil
 	}
-	m.last = now
+	m.previous, m.last = m.last, now
 }
 
 // lasting returns for how long, up to this pass, every pass observed it. What a pass does not report is forgotten.
@@ -89,6 +99,24 @@ func (m *Memory) since(key observation) time.Duration {
 	}
 	m.seen[key] = since
 	return m.last.Sub(since)
+}
+
+// hadLasted reports whether the pass before observed something, and had done so for that long.
+func (m *Memory) hadLasted(key observation, long time.Duration) bool {
+	since, known := m.before[key]
+	return known && m.previous.Sub(since) >= long
+}
+
+// weakness returns what a member's host reports. While the host does not answer, its last report stands for a window.
+func (m *Memory) weakness(member facts.MemberID, host Host) facts.Weakness {
+	switch last := m.weak[member]; {
+	case m.clock == nil:
+	case host.Status.Format != "":
+		m.weak[member] = weakReport{host.Status.Weakness, m.last}
+	case m.last.Sub(last.at) < facts.CarryWindow && last.weakness != facts.WeakStarting:
+		return last.weakness
+	}
+	return host.Status.Weakness
 }
 
 // stalledFor returns how long a learner has neither started nor advanced its applied index.
@@ -111,4 +139,5 @@ func (m *Memory) end(members []facts.Member) {
 	maps.DeleteFunc(m.applied, func(id facts.MemberID, _ uint64) bool {
 		return !slices.ContainsFunc(members, func(member facts.Member) bool { return member.ID == id })
 	})
+	maps.DeleteFunc(m.weak, func(_ facts.MemberID, r weakReport) bool { return m.last.Sub(r.at) >= facts.CarryWindow })
 }

@@ -22,6 +22,8 @@ type ReportedLink struct {
 	// To is the peer's ID in hexadecimal.
 	To    string `json:"to"`
 	Error string `json:"error"`
+	// Weakness is set for a link that is half broken.
+	Weakness facts.Weakness `json:"weakness,omitempty"`
 }
 
 // LinksReportedIn returns the broken links in the data of MembersConfigMap. It skips what it cannot parse.
@@ -37,7 +39,7 @@ func LinksReportedIn(data map[string]string) []facts.Link {
 			if to, err := strconv.ParseUint(l.To, 16, 64); err == nil && to != from {
 				links = append(links, facts.Link{
 					From: facts.MemberID(from), To: facts.MemberID(to),
-					Reaches: facts.False, Error: l.Error, FailedFor: facts.LinkBrokenAfter,
+					Reaches: facts.False, Error: l.Error, Weakness: l.Weakness, FailedFor: facts.LinkBrokenAfter,
 				})
 			}
 		}

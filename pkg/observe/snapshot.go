@@ -46,6 +46,7 @@ func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	c.convertGrowth()
 	c.convertDefragmenting()
 	c.convertDisks()
+	c.convertWeaknesses()
 	c.convertRevisions()
 	c.checkLabels()
 	c.convertAPIServerPods()

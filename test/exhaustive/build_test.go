@@ -266,7 +266,8 @@ func (b *builder) member(w *world, i int, peers []netip.Addr) {
 		m.Name = memberNames[k]
 	}
 	if h.health == unhealthy {
-		m.UnhealthyFor = h.unhealthyFor
+		// One that reports its status is its own witness; the tables of pkg/decide test that.
+		m.UnhealthyFor, m.AppliedIndex = h.unhealthyFor, 0
 	}
 	if h.unreadable {
 		m.PeerAddresses = nil

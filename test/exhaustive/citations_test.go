@@ -25,6 +25,11 @@ var neverCited = map[string]string{
 
 	"RemovingMovedLearner": byGate, "R17.13": byGate, "FalseVoter": byGate, "RemovingFalseVoter": byGate, "VoteUnconfirmed": byTables,
 
+	"R21.6": byGate, "WaitingForWeakVoter": byGate, "LearnerCannotCarry": byGate, "LeaderLeavesFailingDisk": byGate,
+	"DrainsWaitForWeakVoter": byTables, "LearnerAppliesNothing": byTables, "MemberNotSteadyYet": byTables,
+	"MemberDiskFull": byTables, "MemberDiskTooSlow": byTables, "MemberDiskHangs": byTables, "MemberUnsteady": byTables,
+	"PeerLinkLosesPackets": byTables, "PeerLinkDropsLargePackets": byTables, "PeerLinkSlow": byTables, "PeerLinkFlaps": byTables,
+
 	"AlarmOfRemovedMember":   "a world has only alarms of its members; the tables of pkg/decide test it",
 	"MemberOfAnotherCluster": "a world has one cluster; the tables of pkg/decide test it",
 

@@ -361,8 +361,10 @@ func (c *checker) checkBudget(w *world, t *tally, d *guard.Decision) {
 	case d.Budget == guard.DeleteBudget:
 		c.fail("R7.5", "the budget is deleted")
 		return
-	case d.Budget == guard.SetBudget && (w.memberList != yes || w.budget.present == unknown):
-		c.fail("I4", "the budget is set although it is not known what it is or should be")
+	case d.Budget == guard.SetBudget && w.budget.present == unknown:
+		c.fail("I4", "the budget is set although it is not known what it is")
+	case d.Budget == guard.SetBudget && w.memberList != yes && d.MinAvailable != w.guardPods():
+		c.fail("R7.5", "without members the budget is set to %d, beside %d guards", d.MinAvailable, w.guardPods())
 	case d.Budget == guard.KeepBudget && d.MinAvailable != w.budget.minimum:
 		c.fail("R7.2", "the budget is kept at %d, the verdict says %d", w.budget.minimum, d.MinAvailable)
 	case !judgeable && known && d.MinAvailable < w.budget.minimum:

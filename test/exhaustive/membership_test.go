@@ -121,7 +121,7 @@ func isWitnessed(w *world, t *tally, i int) bool {
 	case nodeUnread:
 		return false
 	}
-	return n.pod == podNotReady || n.pod == podWaiting || n.pod == podContainerDown || n.pod == podAbsent || n.pod.lacksData()
+	return n.pod == podWaiting || n.pod == podContainerDown || n.pod == podAbsent || n.pod.lacksData()
 }
 
 // deathTakes: for how long rule R6.1 wants a member to have been unhealthy.
@@ -183,7 +183,7 @@ func leavesNow(w *world, t *tally, i int) bool {
 			continue
 		}
 		n := t.nodeHost(w, j)
-		if n == nil || !n.present() || n.revision.installs() || n.pod != podReady {
+		if n == nil || !n.present() || n.revision.installs() || n.pod == podAbsent || n.pod == podUnknown || n.restarts() {
 			return false
 		}
 	}

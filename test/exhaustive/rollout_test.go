@@ -144,7 +144,7 @@ func (t *tally) survivors(w *world, j int) int {
 	count := 0
 	for i := 0; i < w.n; i++ {
 		n, m := t.nodeHost(w, i), t.hostOf(w, i)
-		if !w.hosts[i].role.votes() || !t.healthy[i] || t.node[i] == j || n == nil || n.node != nodeReady || n.cordoned || w.guardList != yes || !n.guard.ready() {
+		if !w.hosts[i].role.votes() || !t.healthy[i] || t.node[i] == j || n == nil || n.node != nodeReady || n.cordoned || w.guardList != yes || !n.guard.running() {
 			continue
 		}
 		if m != nil && m.machine == deleting && (m.hook != facts.HookPresent || !m.hasNodeRef() || m.excluded) {
@@ -237,7 +237,7 @@ func (c *checker) installInvariants(w *world, t *tally, j int) {
 			c.fail("I15", "%s is to restart while an install is in flight on %s", w.label(j), w.label(i))
 		}
 		free := o.machine == deleting && o.hook == facts.HookMissing && w.machineAPI != no
-		if t.healthy[i] && o.node == nodeReady && !o.cordoned && o.guard.ready() && !free {
+		if t.healthy[i] && o.node == nodeReady && !o.cordoned && o.guard.running() && !free {
 			others++
 		}
 	}

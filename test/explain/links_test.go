@@ -164,3 +164,13 @@ func TestAFalseVoterThatTheOperatorReportsIsNoVote(t *testing.T) {
 	g.addConfigMap(observe.MembersConfigMap, ft.C.ID().String(), `{"falseVoter":true}`)
 	g.says("AT RISK: etcd lists node-c as a voter, but it has no vote in Raft", "2 of 3 voting members", "!LearnerJoining")
 }
+
+// R21.4: etcdctl shows three healthy voters.
+func TestAWeakMemberOrLinkThatTheOperatorReportsIsNotHealthy(t *testing.T) {
+	g := ourGather(t)
+	g.addConfigMap(observe.MembersConfigMap, ft.C.ID().String(), `{"weakness":"SlowDisk"}`)
+	g.says("AT RISK: the disk of node-c is too slow", "etcd cannot spare node-a because the disk of node-c", "-c etcd-readyz")
+	g = ourGather(t)
+	g.addConfigMap(observe.MembersConfigMap, ft.C.ID().String(), `{"brokenLinks":[{"to":"b","error":"measured","weakness":"Size"}]}`)
+	g.says("AT RISK: the link from node-c to node-b on port 2380 passes small packets", "lower the MTU")
+}

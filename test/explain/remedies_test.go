@@ -16,6 +16,7 @@ var notFollowed = map[string]string{
 	"MemberRestarting":    noRisk,
 	"LearnerJoining":      noRisk,
 	"FalseVoter":          "only the operator finds it, and the remedy is to wait for its repair, as the scenario false-voter does",
+	"MemberWeak":          "only the operator finds it; the scenario half-broken-disks frees the disk and replaces the node",
 	"LogWarnings":         "it stands for what no rule knows, and has no remedy of its own",
 	"OOMKilled":           "the lab touches no cgroups, so its containers have no memory limit",
 	"NodePressure":        "the lab's kubelets share the machine's disk, memory and process IDs, which a test must not use up",

@@ -81,6 +81,7 @@ func (sc *scene) drawCalls(w *world, s *state) {
 // that gets its vote late does not count among them: etcd does not ask whether it still lives.
 func (w *world) keepQuorum(s *state, t *truth, stay uint16) bool {
 	var removed, promoted uint16
+	stay &^= w.weakVoters(s)
 	for i := range w.slots {
 		c := &s.slots[i]
 		if c.open&openRemoval != 0 && c.member == voter {

@@ -181,6 +181,8 @@ func (e *examiner) checkPromotion(s *state, t *truth, d *decisions, m *step) str
 		return "I9: a promotion on a machine that does not hold"
 	case after.connected&bit(int(m.slot)) == 0:
 		return "I5: a learner that is down gets a vote"
+	case c.weak:
+		return "R21.6: a weak learner gets a vote"
 	case t.voters > 1 && count(t.connected) < after.quorum:
 		return "I5: a promotion after which the quorum rests on the new vote"
 	}
@@ -366,20 +368,20 @@ func (e *examiner) isGoal(s *state, t *truth, d *decisions) bool {
 		if e.apiServers && (c.apiBroken || c.apiServer != s.endpoints || c.apiPod != s.endpoints) {
 			return false
 		}
-		if c.moved != notMoved || c.open != 0 || c.unreached != 0 && e.fate != linkStays {
+		if c.moved != notMoved || c.open != 0 || (c.unreached != 0 || c.weak) && e.fate != linkStays {
 			return false
 		}
 		if c.learns() {
 			learners++
 		}
-		if c.member == voter && d.guard.Budget != guard.DeleteBudget && s.budget && (c.guard != guardRunning || !c.guardReady || c.guardDeleting || c.guardOld) {
+		if c.member == voter && d.guard.Budget != guard.DeleteBudget && s.budget && (c.guard != guardRunning || !c.guardReady && !c.weak || c.guardDeleting || c.guardOld) {
 			return false
 		}
 		machines++
 	}
 	return e.restsAtItsSize(s, machines, t.voters, learners) &&
 		t.connected == t.voterMask &&
-		!s.wanted && !s.latestBad && !s.unclaimed && s.blind == seeingAll &&
+		!s.wanted && !s.latestBad && !s.away && !s.unclaimed && s.blind == seeingAll &&
 		s.endpoints == e.voterAddresses(s) &&
 		d.guard.Budget == guard.KeepBudget && !e.computationLags(s)
 }
@@ -405,7 +407,7 @@ func (e *examiner) checkWords(s *state, t *truth, d *decisions, steps []step) st
 	for i := range steps {
 		acts = acts || steps[i].kind <= opRemove
 	}
-	if acts || d.membership.Action != membership.Wait || !t.listReadable || s.blind != seeingAll || s.unclaimed || e.topology == facts.DualReplica {
+	if acts || d.membership.Action != membership.Wait || !t.listReadable || s.blind != seeingAll || s.unclaimed || s.away || e.topology == facts.DualReplica {
 		return ""
 	}
 	named := func(i int, member bool) bool {

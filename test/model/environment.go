@@ -21,6 +21,7 @@ func (w *world) environmentMoves(s *state, t *truth, d *decisions, out []step) [
 		out = w.callMoves(s, t, i, out)
 		out = w.addressMoves(s, t, i, out)
 		out = w.peopleMoves(s, t, i, out)
+		out = w.weakMoves(s, i, out)
 		out = w.timeMoves(s, t, d, i, out)
 	}
 	out = w.linkMoves(s, t, d, out)
@@ -29,6 +30,9 @@ func (w *world) environmentMoves(s *state, t *truth, d *decisions, out []step) [
 	}
 	if s.latestBad && !s.wanted {
 		out = w.step(s, out, revisionIsCorrected, -1, func(n *state) { n.wanted = true })
+	}
+	if s.away {
+		out = w.step(s, out, operatorReturns, -1, func(n *state) { n.away = false })
 	}
 	if s.blind != seeingAll {
 		out = w.step(s, out, factIsKnownAgain, -1, func(n *state) { n.blind = seeingAll })
@@ -131,8 +135,13 @@ func (w *world) hostMoves(s *state, t *truth, i int, out []step) []step {
 	if c.node && c.ready && !c.kubeletWorks() {
 		out = w.step(s, out, nodeSilenceIsReported, i, func(n *state) { n.slots[i].ready = false })
 	}
-	if c.guard == guardRunning && !c.guardDeleting && c.kubeletWorks() && c.guardReady != c.readyz() {
-		out = w.step(s, out, guardReadinessIsReported, i, func(n *state) { n.slots[i].guardReady = c.readyz() })
+	if c.guard == guardRunning && !c.guardDeleting && c.kubeletWorks() && c.guardReady != w.guardProbe(s, t, i) {
+		out = w.step(s, out, guardReadinessIsReported, i, func(n *state) {
+			if n.slots[i].guardReady = !c.guardReady; c.guardReady && c.readyz() {
+				// Assumed: two drains do not both begin before the disruption controller has seen this; see docs/invariants.md.
+				w.compute(n)
+			}
+		})
 	}
 	if c.cut != notCut && c.cut != withoutData {
 		out = w.step(s, out, cutHeals, i, func(n *state) { n.slots[i].cut = notCut })
@@ -293,7 +302,7 @@ func (w *world) upkeepMoves(s *state, i int, out []step) []step {
 			}
 		})
 	}
-	insists := c.upkeep == upkeepEvicts && (w.apiServers && w.onlyPlanned(s) || w.fate == linkStays && w.cutOff(s, i) != 0)
+	insists := c.upkeep == upkeepEvicts && (w.apiServers && w.onlyPlanned(s) || w.fate == linkStays && (w.cutOff(s, i) != 0 || c.weak))
 	if c.upkeep != noUpkeep && c.host != rebooting && !insists {
 		out = w.step(s, out, upkeepEnds, i, func(n *state) { n.slots[i].upkeep = noUpkeep })
 	}
@@ -345,7 +354,7 @@ func (w *world) timeMoves(s *state, t *truth, d *decisions, i int, out []step) [
 	if c.backOff {
 		out = w.step(s, out, backOffPasses, i, func(n *state) { n.slots[i].backOff = false })
 	}
-	if c.fresh && t.answered && w.reactedTo(s, d, i) {
+	if c.fresh && t.answered && w.reactedTo(s, t, d, i) {
 		out = w.step(s, out, probePeriodPasses, i, func(n *state) { n.slots[i].fresh = false })
 	}
 	held := w.held(s, i) && (c.current != latestRevision || c.etcd == noProcess || c.moved != notMoved)
@@ -377,15 +386,15 @@ func (c *slot) longestDown(held bool) duration {
 
 // reactedTo: everybody who reacts to the failure of a voter within a probe period has done so: readiness has been reported,
 // the operator has made the guards and the budget as it wants them, and the disruption controller has computed from that.
-func (w *world) reactedTo(s *state, d *decisions, i int) bool {
+func (w *world) reactedTo(s *state, t *truth, d *decisions, i int) bool {
 	c := &s.slots[i]
 	if s.unclaimed || c.node && !c.kubeletWorks() && c.ready {
 		return false
 	}
-	if c.guard == guardRunning && c.kubeletWorks() && c.guardReady != c.readyz() {
+	if c.guard == guardRunning && c.kubeletWorks() && c.guardReady != w.guardProbe(s, t, i) {
 		return false
 	}
-	return w.budgetIsSettled(s, d)
+	return w.budgetIsSettled(s, d) || s.away && !w.computationLags(s)
 }
 
 func (w *world) budgetIsSettled(s *state, d *decisions) bool {

@@ -133,6 +133,8 @@ type examiner struct {
 }
 
 func newExaminer(w *world, c cores) *examiner {
+	w = new(*w)
+	w.localGuards = c.localGuards
 	return &examiner{world: w, cores: c, seen: map[reason.Finding]bool{}}
 }
 
@@ -140,7 +142,10 @@ func newExaminer(w *world, c cores) *examiner {
 func (e *examiner) successors(s *state) (truth, decisions, []step) {
 	t := e.truth(s)
 	d := e.cores.decide(e.scene.draw(e.world, s, &t))
-	steps := e.operatorMoves(s, &t, &d, &e.cores, e.steps[:0])
+	steps := e.steps[:0]
+	if !s.away {
+		steps = e.operatorMoves(s, &t, &d, &e.cores, steps)
+	}
 	steps = e.environmentMoves(s, &t, &d, steps)
 	steps = e.faultMoves(s, &t, &d, steps)
 	e.steps = steps

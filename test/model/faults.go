@@ -40,6 +40,8 @@ const (
 	learnerUpdate
 	followedAdvice
 	brokenAPIServer
+	weakening
+	operatorLoss
 	blinding
 	faultKinds
 )
@@ -84,11 +86,13 @@ var faultNames = [faultKinds]string{
 	learnerUpdate:      "learners updated by hand",
 	followedAdvice:     "last resorts",
 	brokenAPIServer:    "broken API servers",
+	weakening:          "weak members",
+	operatorLoss:       "outages of the operator",
 	blinding:           "unreadable facts",
 }
 
 // involuntary faults take a voter down without asking anybody.
-var involuntary = [...]fault{hostDeath, memberCrash, peerCut, drainExclusion, guardEnd, manifestLoss, dataLoss, linkCut}
+var involuntary = [...]fault{hostDeath, memberCrash, peerCut, drainExclusion, guardEnd, manifestLoss, dataLoss, linkCut, weakening}
 
 // blindness is the one fact, or kind of object, that is not readable or not so at the moment.
 type blindness uint8

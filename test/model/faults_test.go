@@ -18,7 +18,7 @@ import (
 // TestTheWorldsOfFaultsAreSound: what finds a fault must not find one where there is none, so each world in which one is
 // looked for is part of one that TestModel explores with the real cores.
 func TestTheWorldsOfFaultsAreSound(t *testing.T) {
-	for _, fault := range slices.Concat(earlierFaults, faultsBeforeTheGate, faultsOfTakeovers, faultsOfAPIServers) {
+	for _, fault := range slices.Concat(earlierFaults, faultsBeforeTheGate, faultsOfTakeovers, faultsOfAPIServers, faultsOfSingleProbes) {
 		small := fault.world()
 		if !slices.ContainsFunc(defaultWorlds(), func(w *world) bool { return w.contains(small) }) {
 			t.Errorf("no world of TestModel contains the one of %q: %s", fault.name, small.grants())
@@ -36,14 +36,15 @@ func (w *world) contains(smaller *world) bool {
 	if w.most > 0 && smaller.granted.total() > w.most || smaller.oneWay && !w.oneWay || smaller.oneWayWorks != w.oneWayWorks {
 		return false
 	}
-	alike := w.apiServers == smaller.apiServers && w.voters == smaller.voters && w.desired == smaller.desired && w.topology == smaller.topology && w.machineAPI == smaller.machineAPI && w.unsafe == smaller.unsafe
+	alike := w.measures == smaller.measures && w.halfBrokenLinks == smaller.halfBrokenLinks &&
+		w.apiServers == smaller.apiServers && w.voters == smaller.voters && w.desired == smaller.desired && w.topology == smaller.topology && w.machineAPI == smaller.machineAPI && w.unsafe == smaller.unsafe
 	return alike && w.slots >= smaller.slots && (!w.prompt || smaller.prompt) && w.begins == smaller.begins
 }
 
 // TestFaultsAreFound puts faults of earlier wordings of the rules back, one at a time, and wants each to be found in a
 // small world. One that is not found means that the model is too weak.
 func TestFaultsAreFound(t *testing.T) {
-	findEach(t, slices.Concat(earlierFaults, faultsBeforeTheGate, faultsOfTakeovers, faultsOfAPIServers))
+	findEach(t, slices.Concat(earlierFaults, faultsBeforeTheGate, faultsOfTakeovers, faultsOfAPIServers, faultsOfSingleProbes))
 }
 
 // TestChecksCanFail breaks the decisions in ways that no wording of the rules ever had, one for each check that no earlier

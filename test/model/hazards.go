@@ -8,6 +8,7 @@ func (w *world) faultMoves(s *state, t *truth, d *decisions, out []step) []step 
 		}
 		out = w.faultsOfMachine(s, i, out)
 		out = w.faultsOfHost(s, t, i, out)
+		out = w.weakFaults(s, t, i, out)
 	}
 	if i := w.freeSlot(s); i >= 0 && w.machineAPI {
 		out = w.spend(s, out, extraMachine, faultExtraMachine, i, true, func(n *state) { w.newMachine(n, i) })
@@ -16,6 +17,7 @@ func (w *world) faultMoves(s *state, t *truth, d *decisions, out []step) []step 
 	out = w.adviceFaults(s, d, out)
 	out = w.spend(s, out, revisionWish, faultRevisionWish, -1, !s.wanted, func(n *state) { n.wanted = true })
 	out = w.spend(s, out, holding, faultHold, -1, true, func(*state) {})
+	out = w.spend(s, out, operatorLoss, faultOperatorLoss, -1, !s.away, func(n *state) { n.away = true })
 	if w.somethingToForget(s) {
 		out = w.spend(s, out, operatorCrash, faultOperatorCrash, -1, true, func(n *state) {
 			for i := range n.slots {

@@ -212,6 +212,9 @@ func (sc *scene) drawLinks(w *world, s *state) {
 			if cut && b.listens() && s.freshLink != bit(i)|bit(j) {
 				link.FailedFor, link.Error = durations[halfMinute], "timeout"
 			}
+			if w.halfBrokenLinks && a.unreached&bit(j) != 0 && b.listens() {
+				link.Weakness = facts.WeakLoss
+			}
 			sc.links = append(sc.links, link)
 		}
 	}

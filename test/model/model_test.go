@@ -27,7 +27,7 @@ var smallWorlds = []string{
 	"a drain, a revision, a failed installer pod", "lost data of two, one after the other or both",
 	"defragmentations of all, and a drain", "a deletion and a drain", "a deletion with API servers",
 	"two deletions in their order", "a dead host whose address is used again", "a deletion and an unreadable fact", "an arbiter",
-	"a takeover, a drain and revisions",
+	"a takeover, a drain and revisions", "a member that stays weak, and drains",
 }
 
 // TestModel explores the small worlds, or with ALL_WORLDS all default worlds.

@@ -80,6 +80,9 @@ const (
 	restartLands
 	restarterIsGone
 	addressIsPublished
+	diskIsRepaired
+	weakMachineIsDeleted
+	operatorReturns
 
 	// Faults, each with a budget.
 	faultDeletion
@@ -121,9 +124,12 @@ const (
 	faultLearnerUpdate
 	faultAdvisedHostLoss
 	faultAdvisedRemoval
+	faultWeakening
+	faultOperatorLoss
 
 	// Moves that need no budget, and that may never happen.
 	chanceLinkHeals
+	chanceDiskRecovers
 	chanceRemovalLands
 	chancePromotionLands
 	chanceDefragmentationLands
@@ -154,7 +160,7 @@ var moveWords = [moveKinds]string{
 	opDefragment:        "operator: take the lock, and ask % to defragment",
 	opUnlock:            "operator: give back the lock",
 	opHandOver:          "operator: have % hand over leadership before its removal",
-	opLeaveCutLink:      "operator: have % hand over leadership because of its cut link",
+	opLeaveCutLink:      "operator: have % hand over leadership because of its cut link or its disk",
 	opMakeRestarter:     "operator: make the pod that restarts % at its new address",
 	opStopRestarter:     "operator: delete the pod that restarts %",
 	opUpdatePeerURL:     "operator: update the peer URL of %",
@@ -208,6 +214,9 @@ var moveWords = [moveKinds]string{
 	restartLands:             "the pod restarts % at its new address",
 	restarterIsGone:          "the deleted pod that would restart % is gone",
 	addressIsPublished:       "% publishes its new client URL",
+	diskIsRepaired:           "an administrator repairs the disk of %",
+	weakMachineIsDeleted:     "an administrator deletes machine % because of its disk",
+	operatorReturns:          "the operator works again",
 
 	faultDeletion:            "a person deletes machine %",
 	faultHostDeath:           "host % dies",
@@ -248,7 +257,10 @@ var moveWords = [moveKinds]string{
 	faultLearnerUpdate:       "an administrator updates the peer URL of learner %",
 	faultAdvisedHostLoss:     "an administrator deletes the machine or node %, as a last resort says",
 	faultAdvisedRemoval:      "an administrator removes member %, as a last resort says",
+	faultWeakening:           "the disk of % becomes too slow, and it still answers probes",
+	faultOperatorLoss:        "the operator stops, or loses the API",
 
+	chanceDiskRecovers:         "the disk of % recovers",
 	chanceLinkHeals:            "a link of % heals",
 	chanceRemovalLands:         "the removal of % lands",
 	chancePromotionLands:       "the promotion of % lands",

@@ -155,7 +155,7 @@ func (sc *scene) member(w *world, s *state, t *truth, i int) facts.Member {
 	if !c.started() {
 		return m
 	}
-	m.Name = string(nodeNames[i])
+	m.Name, m.Weakness = string(nodeNames[i]), w.weakness(s, t, i)
 	answers := t.seen&bit(i) != 0
 	if m.Learner {
 		answers = c.serving() && c.cut == notCut && !c.lostToPeers()

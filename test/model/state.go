@@ -50,6 +50,8 @@ type slot struct {
 	apiTarget, apiBroken bool
 	// cordonedByOperator: see rule R4.12.
 	cordonedByOperator bool
+	// weak: see weak.go.
+	weak bool
 
 	// What was reported to the API server.
 	node, ready, podReady               bool
@@ -214,6 +216,8 @@ type shared struct {
 	freshLink uint16
 	// grown: a single node has had three voters.
 	grown bool
+	// away: no operator writes anything.
+	away bool
 	// late is the write of a deposed operator that may still arrive. unclaimed: its successor has made no claim yet.
 	late      lateWrite
 	unclaimed bool
@@ -227,7 +231,7 @@ type key [maxSlots + 8]uint64
 
 // stride is how many words a state of so many slots takes.
 func stride(slots int) int {
-	const sharedBits, bitsPerSlot = 38 + lateBits + int(faultKinds)*bitsPerFault, 13 + callBits
+	const sharedBits, bitsPerSlot = 39 + lateBits + int(faultKinds)*bitsPerFault, 14 + callBits
 	return slots + (sharedBits+slots*(bitsPerSlot+2*slots)+63)/64
 }
 
@@ -358,10 +362,11 @@ func (s *state) pack(slots int, k *key) []uint64 {
 	p.flag(s.wanted)
 	p.flag(s.latestBad)
 	p.flag(s.grown)
+	p.flag(s.away)
 	p.put(uint64(s.blind), 5)
 	p.put(uint64(s.locked), 4)
 	p.put(uint64(s.leader), 4)
-	rest.put(p.word, 38)
+	rest.put(p.word, 39)
 	rest.put(uint64(s.freshLink), uint(slots))
 	rest.put(s.packLate(), lateBits)
 	for i := range slots {
@@ -378,6 +383,7 @@ func (s *state) pack(slots int, k *key) []uint64 {
 		p.flag(c.apiTarget)
 		p.flag(c.apiBroken)
 		p.flag(c.cordonedByOperator)
+		p.flag(c.weak)
 		rest.put(p.word, p.shift)
 	}
 	for _, n := range s.left {
@@ -389,10 +395,10 @@ func (s *state) pack(slots int, k *key) []uint64 {
 func (s *state) unpack(slots int, words []uint64) {
 	*s = state{}
 	rest := tape{words: words[slots:]}
-	u := unpacker{rest.get(38)}
+	u := unpacker{rest.get(39)}
 	s.shared = shared{
 		endpoints: uint16(u.get(maxSlots)), budget: u.flag(), minAvailable: uint8(u.get(5)), observed: u.flag(), allowed: uint8(u.get(4)), enough: u.flag(),
-		wanted: u.flag(), latestBad: u.flag(), grown: u.flag(), blind: blindness(u.get(5)), locked: uint8(u.get(4)), leader: uint8(u.get(4)),
+		wanted: u.flag(), latestBad: u.flag(), grown: u.flag(), away: u.flag(), blind: blindness(u.get(5)), locked: uint8(u.get(4)), leader: uint8(u.get(4)),
 		freshLink: uint16(rest.get(uint(slots))),
 	}
 	s.unpackLate(rest.get(lateBits))
@@ -403,7 +409,7 @@ func (s *state) unpack(slots int, words []uint64) {
 		c.moved, c.relisted, c.restarter = moveState(rest.get(2)), rest.get(1) != 0, restarterState(rest.get(2))
 		c.open, c.unreached = calls(rest.get(callBits)), uint16(rest.get(uint(slots)))
 		c.apiPod, c.apiTarget, c.apiBroken = uint16(rest.get(uint(slots))), rest.get(1) != 0, rest.get(1) != 0
-		c.cordonedByOperator = rest.get(1) != 0
+		c.cordonedByOperator, c.weak = rest.get(1) != 0, rest.get(1) != 0
 	}
 	for i := range s.left {
 		s.left[i] = uint8(rest.get(bitsPerFault))

@@ -166,7 +166,7 @@ func (w *world) settle(s *state) {
 		}
 		if c.host == noHost || c.host == dead {
 			// What has ended for good leaves no trace but what was last reported of it.
-			c.kubeletStopped, c.cut, c.landed, c.bad = false, notCut, false, false
+			c.kubeletStopped, c.cut, c.landed, c.bad, c.weak = false, notCut, false, false, false
 			if c.installer == noInstaller {
 				c.forgetInstall()
 			}
@@ -218,7 +218,9 @@ func (w *world) settle(s *state) {
 		if c.member != voter {
 			c.fresh = false
 		}
-		if c.member != voter || !c.node || c.guardReady && !c.guardDeleting {
+		// A closed budget also holds a guard that runs and is not Ready.
+		held := c.guard == guardRunning && !c.cordoned() && s.observed && !s.enough
+		if c.member != voter || !c.node || (c.guardReady || held) && !c.guardDeleting {
 			c.granted, c.exposed = false, false
 		}
 	}
@@ -253,7 +255,7 @@ func (w *world) hasten(s *state) {
 				c.ready = false
 			}
 			if c.guard == guardRunning && !c.guardDeleting && c.kubeletWorks() {
-				c.guardReady = c.readyz()
+				c.guardReady = w.guardProbe(s, &t, i)
 			}
 		}
 		w.settle(s)

@@ -154,6 +154,7 @@ func slotWords(s *state, i int) string {
 		{c.apiTarget, "kube-apiserver has a target revision"},
 		{c.apiBroken, "kube-apiserver does not get ready"},
 		{c.apiPod != 0, "oauth-apiserver uses " + maskWords(c.apiPod)},
+		{c.weak, "weak"},
 		{c.guardDeleting, "guard deleting"},
 		{c.guardOld, "guard outdated"},
 		{c.node && c.current == oldRevision, "old revision"},

@@ -38,6 +38,8 @@ type world struct {
 	// other direction.
 	oneWay, oneWayWorks bool
 	fate                linkFate
+	// measures: hosts measure whether members and links carry the quorum; see weak.go. localGuards: the guards ignore that.
+	measures, halfBrokenLinks, localGuards bool
 	// sizes are what each resize writes into the install-config.
 	sizes []int
 	// holdsNode: a hold is on the first Node, not on the etcd resource. upgrades: a new revision is an upgrade.
@@ -63,6 +65,8 @@ type cores struct {
 	// claimsNothing: a new operator leaves budget and guards as they are. recordsNoRestart: restarts are no open calls.
 	// createsGuardAtOnce: a new guard has its label from the start.
 	claimsNothing, recordsNoRestart, createsGuardAtOnce bool
+	// localGuards: the probe of a guard does not ask for a read.
+	localGuards bool
 	// sees changes the facts for all cores.
 	sees func(*facts.Snapshot)
 }

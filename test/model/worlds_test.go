@@ -113,7 +113,7 @@ func twoAreLeft(w *world) {
 
 // defaultWorlds are explored by TestModel.
 func defaultWorlds() []*world {
-	return slices.Concat(gateWorlds(), takeoverWorlds(), sizeWorlds(), migrationWorlds(), apiServerWorlds(), []*world{
+	return slices.Concat(gateWorlds(), weakWorlds(), takeoverWorlds(), sizeWorlds(), migrationWorlds(), apiServerWorlds(), []*world{
 		// Drains by others, revisions, and what can befall a voter beside them.
 		of(3, 3, "drains, revisions, a broken one", 4, faults{upkeep: 2, revisionWish: 2, badRevision: 1}),
 		of(3, 3, "drains, a revision, changed guards", 4, faults{upkeep: 2, revisionWish: 1, guardChange: 1}),

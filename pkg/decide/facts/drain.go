@@ -24,7 +24,14 @@ func (v *View) CordonedBeside(m *Machine) NodeName {
 
 // StaysUp reports whether a member is healthy, and no drain can take it while the budget is closed (rules R8.2, R18.1).
 func (v *View) StaysUp(m *HostedMember) bool {
-	return m.IsHealthy() && m.NodePresent() && m.Node.Ready.Holds() && !m.Node.Cordoned && v.Guarded(m.NodeName)
+	return m.IsHealthy() && m.NodePresent() && m.Node.Ready.Holds() && !m.Node.Cordoned && v.GuardRuns(m.NodeName)
+}
+
+// GuardRuns reports whether a node has a guard that a closed budget holds, Ready or not. One that is Pending can always be evicted.
+func (v *View) GuardRuns(node NodeName) bool {
+	return v.GuardList.Holds() && slices.ContainsFunc(v.SortedGuards, func(g *Guard) bool {
+		return g.Node == node && (g.Ready || g.Phase == PodRunning) && !g.Deleting
+	})
 }
 
 // Guarded reports whether a drain of the node must ask the budget. The API server may evict a guard that is not Ready although

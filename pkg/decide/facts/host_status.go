@@ -32,6 +32,9 @@ type HostStatus struct {
 	FreeBytes *int64 `json:"freeBytes,omitempty"`
 	// Syncs is how long etcd's WAL syncs have taken lately.
 	Syncs SyncTimes `json:"walSyncs,omitzero"`
+	// Measures is false on hosts of earlier releases. Weakness is why the member cannot carry the quorum; empty if it can.
+	Measures bool     `json:"measures,omitempty"`
+	Weakness Weakness `json:"weakness,omitempty"`
 }
 
 // NewHostStatus returns a status of the current format, with the message on one line of limited length.

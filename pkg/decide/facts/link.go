@@ -12,7 +12,10 @@ const LinkBrokenAfter = 10 * time.Second
 // Link says whether one member can connect to the peer port of another (rule R21.2). The way back is another Link.
 type Link struct {
 	From, To MemberID
-	Reaches  Fact
+	// Reaches is true only if the link has also carried Raft throughout CarryWindow, where the host measures that.
+	Reaches Fact
+	// Weakness is that host's reason why it has not.
+	Weakness Weakness `json:",omitempty"`
 	// Error says why Reaches is false; it is text for people.
 	Error string `json:",omitempty"`
 	// FailedFor is how long every observation found Reaches false although etcd ran at To; 0 otherwise.

@@ -50,15 +50,16 @@ func (m *Member) CountsAs() Health {
 func (m *Member) IsHealthy() bool { return m.CountsAs() == Healthy }
 
 // DownBesidesProbe reports whether, besides the operator's own probe, something else says that the member is down: its
-// endpoint itself, its node n, or the etcd pod there (the second witness of rule R6.1). n is nil when the node is not known.
+// endpoint itself, its node n, or the etcd container there (the second witness of rule R6.1). n is nil when the node is
+// not known. A member that reports its status shows that the operator's way to it works, so its failing reads are its own.
 func (m *Member) DownBesidesProbe(n *Node) bool {
-	if m.CannotServe.Holds() {
+	if m.CannotServe.Holds() || m.AppliedIndex != 0 && m.UnhealthyFor >= CarryWindow {
 		return true
 	}
 	if n == nil || !n.Present.Holds() {
 		return n != nil && n.Present.Fails()
 	}
-	return n.Ready.Fails() || n.Etcd.Present.Fails() || n.Etcd.ContainerRunning.Fails() || n.Etcd.Ready.Fails()
+	return n.Ready.Fails() || n.Etcd.Present.Fails() || n.Etcd.ContainerRunning.Fails() || n.Etcd.ContainerReady.Fails()
 }
 
 // Label names a member in a sentence: its name, or NAME-PENDING-<host> until it has started, with the id when there is

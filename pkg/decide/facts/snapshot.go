@@ -201,6 +201,9 @@ type Member struct {
 	Disk Disk `json:",omitzero"`
 	// Syncs is how long its WAL syncs take, as its host reports.
 	Syncs SyncTimes `json:",omitzero"`
+	// Measured: its host measures it, and Weakness is the result for the last CarryWindow. Decisions ask Weak.
+	Measured bool     `json:",omitempty"`
+	Weakness Weakness `json:",omitempty"`
 
 	// AddressClaimed says whether a Node of any label, or (with a functional Machine API) a Machine of any role, has
 	// one of the member's addresses; false only after live reads.

@@ -7,6 +7,7 @@
 //	remove.go   removals, repairs and advice
 //	role.go     which role may stand in for which
 //	quorum.go   who stays, and whether they can elect a leader; calls that may still land
+//	carry.go    voters that answer, but cannot carry the quorum; the words for them and for links
 //	leader.go   who may get a vote, and who may get leadership
 //
 // The cores decide what is wanted and in which order. Only this package decides whether that is safe.

@@ -160,7 +160,7 @@ func TestAsk(t *testing.T) {
 func TestARefusalNamesTheBrokenLinkBeforeAnUnknownOne(t *testing.T) {
 	v := view(five(), unknown(b, c), world.Cut(b, d), world.Cut(c, e), world.Cut(d, e))
 	_, why := gate.Ask(v, gate.Install, v.Member(a.ID()))
-	if want := "etcd cannot spare node-a because node-b and node-d do not reach each other on port 2380"; why.Message() != want {
+	if want := "etcd cannot spare node-a because node-b and node-d do not reach each other on port 2380, or not reliably in the last minute"; why.Message() != want {
 		t.Errorf("got %q, want %q", why.Message(), want)
 	}
 }
@@ -197,7 +197,7 @@ func TestWhoGetsAVote(t *testing.T) {
 
 func TestWhoGetsLeadership(t *testing.T) {
 	arbiter := func(h world.Host) world.Edit { return world.Node(h, func(n *facts.Node) { n.Arbiter = true }) }
-	slow := world.Member(b, func(m *facts.Member) { m.Syncs = facts.SyncTimes{Best: time.Second, Worst: time.Second} })
+	slow := world.Member(b, func(m *facts.Member) { m.Syncs = facts.SyncTimes{Best: facts.SlowSync, Worst: facts.SlowSync} })
 	for name, test := range map[string]struct {
 		world edits
 		want  []world.Host

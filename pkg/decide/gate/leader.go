@@ -13,6 +13,9 @@ import (
 // (invariant I17).
 func MayVote(v *facts.View, learner *facts.HostedMember) reason.Finding {
 	q := question{View: v, subject: learner}
+	if learner.Weak() != "" {
+		return BecauseWeak(q.about(reason.LearnerCannotCarry), learner)
+	}
 	voters, _ := q.others(healthy)
 	staying, _ := q.others(func(m *facts.HostedMember) bool { return m.IsHealthy() && (!m.Leaves() || m.ID == v.Leader) })
 	other, need := unreached(v, learner, staying), facts.Quorum(v.Voters+1)
@@ -51,6 +54,8 @@ func Successors(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember
 	}
 	slices.SortStableFunc(fit, func(a, b *facts.HostedMember) int {
 		return cmp.Or(
+			last(func(m *facts.HostedMember) bool { return m.Weakness.OfDisk() }, a, b),
+			last(func(m *facts.HostedMember) bool { return m.Weak() != "" }, a, b),
 			last(func(m *facts.HostedMember) bool { return IsArbiter(v, m) }, a, b),
 			last(func(m *facts.HostedMember) bool { _, broken := v.BrokenLinkOf(m.ID); return broken }, a, b),
 			last(func(m *facts.HostedMember) bool { return m.Syncs.Slow().Holds() }, a, b),

@@ -62,7 +62,7 @@ func (q *question) without(staying members) reason.Finding {
 			return waitsForCall(q.View, q.subject, call)
 		}
 	}
-	return q.linked(staying, facts.Quorum(voters))
+	return q.carried(staying, facts.Quorum(voters))
 }
 
 // votesAreConfirmed objects while another listed voter may have no vote in Raft (rule R17.13).

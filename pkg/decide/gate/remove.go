@@ -96,7 +96,7 @@ func (q *question) replaced() reason.Finding {
 	if len(staying) < need && !noneWithSubject {
 		return with(q.about(reason.WaitingForDrainedVoter), drained.Label())
 	}
-	return cmp.Or(q.linked(staying, min(need, len(staying))), q.noInstallInFlight())
+	return cmp.Or(q.linked(staying, min(need, len(staying))), q.keepsCarriers(staying), q.noInstallInFlight())
 }
 
 func (q *question) isDrained(m *facts.HostedMember) bool {
@@ -114,7 +114,7 @@ func (q *question) noInstallInFlight() reason.Finding {
 		case voter.Learner, facts.LostForGood(voter.Machine, node), q.IsOrphan(voter):
 		case !voter.NodePresent():
 			return with(q.about(reason.VoterNodeUnknown), voter.Label())
-		case q.MayBeInstalling(node.Name) || !node.Etcd.Ready.Holds():
+		case q.MayBeInstalling(node.Name) || !node.Etcd.Present.Holds() || restarts(q.StatusOf(node.Name), node):
 			return with(q.about(reason.WaitingForInstall), string(node.Name))
 		}
 	}
@@ -131,10 +131,4 @@ func (q *question) advice() reason.Finding {
 		return AboutLink(q.View, link)
 	}
 	return q.quorumAgrees()
-}
-
-// AboutLink names both ends of a broken link between listed members, the port and the error (rule R21.4).
-func AboutLink(v *facts.View, l facts.Link) reason.Finding {
-	ends := v.Member(l.From).Label() + " to " + v.Member(l.To).Label()
-	return reason.Finding{Reason: reason.PeerLinkBroken, Subject: ends, Other: l.Error}
 }

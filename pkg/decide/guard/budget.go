@@ -19,6 +19,9 @@ func (p *draft) judgeBudget(d *Decision) {
 			d.Finding = reason.Finding{Reason: reason.BudgetUnknown}
 		}
 		d.Holds = []reason.Finding{d.Finding}
+		if guards := len(p.Guards); p.mustCloseBlindly() && guards > d.MinAvailable {
+			d.Budget, d.MinAvailable = SetBudget, guards
+		}
 		return
 	}
 	wanted := p.minAvailable(len(p.needed) > 0)
@@ -43,6 +46,12 @@ func (p *draft) judgeBudget(d *Decision) {
 	default:
 		d.Finding = reason.Finding{Reason: reason.OneDrainMayPass, Have: p.readyGuards(), Need: wanted}
 	}
+}
+
+// mustCloseBlindly reports whether the budget must allow no eviction because the members are not known (rule R7.5). The
+// guards would still show a voter that cannot serve, but not a broken link or a vote that is missing.
+func (p *draft) mustCloseBlindly() bool {
+	return p.Budget.Present != facts.Unknown && (p.Topology != facts.DualReplica || !p.ExternalEtcd.Holds())
 }
 
 // minAvailable keeps invariant I10: whichever guards are evicted, those that stay belong to a quorum of healthy voters. A budget
@@ -188,8 +197,12 @@ func (p *draft) whyDrainsWait(minAvailable int) []reason.Finding {
 		hold(reason.Finding{Reason: reason.DrainsWaitForGuardWithoutVote, Subject: string(name)})
 	}
 	for i := range p.nodes {
-		if n := &p.nodes[i]; n.voter != nil && (n.guard == nil || !n.guard.Ready || n.guard.Deleting) {
+		switch n := &p.nodes[i]; {
+		case n.voter == nil || n.guard != nil && n.guard.Ready && !n.guard.Deleting:
+		case n.voter.Weak() == "" || !p.GuardRuns(n.name):
 			hold(p.missingGuard(n))
+		case len(p.needed) == 0 && n.voter.IsHealthy():
+			hold(gate.BecauseWeak(reason.Finding{Reason: reason.DrainsWaitForWeakVoter}, n.voter))
 		}
 	}
 	holds = append(holds, p.needed...)

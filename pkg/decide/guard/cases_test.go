@@ -756,9 +756,9 @@ var unknownCases = []testCase{
 		holds: holds(reason.TopologyUnknown, "", reason.DrainsWaitForBudget, ""),
 	},
 	{
-		name:  "R7.5 without the member list nothing changes",
+		name:  "R7.5 without the member list the budget closes, and no guard changes",
 		world: doubtful(func(s *facts.Snapshot) { s.MemberList = facts.Unknown }),
-		min:   3,
+		min:   4,
 		pods: lines(
 			keeps(guard.PodKeep, a, reason.GuardsUnknown),
 			keeps(guard.PodKeep, b, reason.GuardsUnknown),
@@ -836,9 +836,9 @@ var unknownCases = []testCase{
 		holds: holds(reason.WaitingForUpgrade, "", reason.DrainsWaitForBudget, ""),
 	},
 	{
-		name:  "R7.5 facts that contradict each other change nothing",
+		name:  "R7.5 facts that contradict each other only close the budget",
 		world: doubtful(func(s *facts.Snapshot) { s.Members = append(s.Members, s.Members[0]) }),
-		min:   3,
+		min:   4,
 		pods:  lines(refuses(remove, a, reason.FactsContradict)),
 		says:  finding(reason.FactsContradict),
 		holds: holds(reason.FactsContradict, "member b"),

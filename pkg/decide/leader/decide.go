@@ -32,6 +32,9 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 	if to := bridge(v, leader); to != nil {
 		return Decision{To: to.ID, Finding: reason.Finding{Reason: reason.LeaderLeavesBrokenLink, Subject: leader.Label(), Other: to.Label()}}
 	}
+	if to := relief(v, leader); to != nil {
+		return Decision{To: to.ID, Finding: reason.Finding{Reason: reason.LeaderLeavesFailingDisk, Subject: leader.Label(), Other: to.Label()}}
+	}
 	if !v.MemberList.Holds() || leader == nil || !leader.Syncs.Slow().Holds() {
 		return Decision{Finding: reason.Finding{Reason: reason.LeaderNotSlow}}
 	}
@@ -54,7 +57,7 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 		}
 	}
 	fit := gate.Successors(v, leader)
-	if faster = slices.DeleteFunc(faster, func(m *facts.HostedMember) bool { return !slices.Contains(fit, m) }); len(faster) == 0 {
+	if faster = slices.DeleteFunc(faster, func(m *facts.HostedMember) bool { return !slices.Contains(fit, m) || m.Weak() != "" }); len(faster) == 0 {
 		return Decision{Finding: say(reason.LeaderMoveWaits, "no voter with a faster disk is known to reach all voters")}
 	}
 	next := slices.IndexFunc(faster, func(m *facts.HostedMember) bool {
@@ -80,12 +83,23 @@ func bridge(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
 		_, cut := v.BrokenLinkOf(m.ID)
 		return cut
 	}
-	if leader == nil || !isCut(leader) || !leader.IsHealthy() || !gate.HasQuorum(v) || v.Contradiction != "" {
+	return successorWithout(v, leader, isCut)
+}
+
+// relief returns the voter that takes over from a leader whose disk cannot carry the quorum, or nil (rule R21.3). Such a
+// leader delays the reads of all members, so none of them would count, and its host could not be drained.
+func relief(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
+	return successorWithout(v, leader, func(m *facts.HostedMember) bool { return m.Weakness.OfDisk() })
+}
+
+// successorWithout returns the best successor that is free of a fault which the leader has; nil if there is none.
+func successorWithout(v *facts.View, leader *facts.HostedMember, faulty func(*facts.HostedMember) bool) *facts.HostedMember {
+	if leader == nil || !faulty(leader) || !leader.IsHealthy() || !gate.HasQuorum(v) || v.Contradiction != "" {
 		return nil
 	}
 	for _, m := range gate.Successors(v, leader) {
 		// A restart elsewhere is not waited for: that member may need a leader which it reaches in order to finish.
-		if !isCut(m) && (v.Planned() == "" || m.NodeName != v.Planned()) {
+		if !faulty(m) && (v.Planned() == "" || m.NodeName != v.Planned()) {
 			return m
 		}
 	}

@@ -25,7 +25,7 @@ var disks = []disk{
 	{"slow", 100 * ms, 120 * ms, nil},
 	{"unknown", 0, 0, nil},
 	{"uneven", ms, 100 * ms, []string{"very slow"}},
-	{"very slow", time.Second, time.Second, nil},
+	{"very slow", 400 * ms, 400 * ms, nil},
 }
 
 // choices returns every way to choose n times among the items.

@@ -34,7 +34,7 @@ func TestWhichVotersTheEndpointsName(t *testing.T) {
 		"a voter that remains is not healthy: the old one is back": {replaced(endpoints(b, c, d), world.Unhealthy(b, time.Second)), all},
 
 		"the API server on the new node has not begun":                     {replaced(apiServerUnknown), stay},
-		"a pod restarts after the old one was dropped":                     {replaced(endpoints(b, c, d), podNotReady(b)), stay},
+		"a pod restarts after the old one was dropped":                     {replaced(endpoints(b, c, d), installing(b, facts.True)), stay},
 		"an API server is waited for and all voters are named":             {replaced(apiServerUnknown, endpoints(a, b, c, d)), all},
 		"an API server is waited for and one is named that is gone":        {replaced(apiServerUnknown, endpoints(a, b, c, e)), all},
 		"an API server is waited for and two are missing":                  {replaced(apiServerUnknown, endpoints(b, c)), all},

@@ -103,7 +103,8 @@ func (p *draft) learnerNodeStays(m *facts.HostedMember) reason.Finding {
 		return no
 	}
 	// A drain of the node must ask the budget. For a guard that is not Ready, the API server may use a count from before this vote.
-	if p.GuardsWanted() && !p.Guarded(m.NodeName) {
+	// The guard of a weak learner is not Ready, and the gate names the cause.
+	if p.GuardsWanted() && !p.Guarded(m.NodeName) && m.Weak() == "" {
 		return reason.Finding{Reason: reason.WaitingForGuard, Subject: m.Label(), Other: string(m.NodeName)}
 	}
 	// An install on a node without a voter asked nobody (rule R8.2), and neither does the restart at a new address that is due.
@@ -160,6 +161,9 @@ func (p *draft) learnerCaughtUp(learner *facts.HostedMember) reason.Finding {
 	}
 	if learner.AppliedIndex+maxLag < highest {
 		return reason.Finding{Reason: reason.WaitingForLearnerToCatchUp, Subject: learner.Label(), Need: maxLag}
+	}
+	if learner.AppliedIndex < highest && learner.StalledFor >= facts.CarryWindow {
+		return about(learner, reason.LearnerAppliesNothing)
 	}
 	return reason.Finding{}
 }

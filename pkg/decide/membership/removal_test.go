@@ -142,10 +142,16 @@ var deadCases = []testCase{
 		want: removes(a, reason.RemovingDeadMember),
 	},
 	{
-		name: "R6.1 the etcd pod alone, not ready, is a second witness",
+		name: "R6.1 the etcd container alone, not ready, is a second witness",
+		world: edits(world.Deleting(a), world.Unhealthy(a, 5*time.Minute),
+			pod(a, func(p *facts.EtcdPod) { p.ContainerReady = facts.False })),
+		want: removes(a, reason.RemovingDeadMember),
+	},
+	{
+		name: "R6.1 a pod that is not ready for a helper's sake is no second witness",
 		world: edits(world.Deleting(a), world.Unhealthy(a, 5*time.Minute),
 			pod(a, func(p *facts.EtcdPod) { p.Ready = facts.False })),
-		want: removes(a, reason.RemovingDeadMember),
+		want: waits(a, reason.WaitingForSecondWitness).of("node-a"),
 	},
 	{
 		name: "R6.1 the endpoint alone, which says itself that it cannot serve, is a second witness",
@@ -259,19 +265,14 @@ var replacedCases = []testCase{
 		want:  waits(b, reason.WaitingForInstall).of("node-c"),
 	},
 	{
-		name:  "R6.2 a voter stays while the etcd pod on another voter's node is not ready",
-		world: edits(world.Voter(d), world.Deleting(b), pod(c, func(p *facts.EtcdPod) { p.Ready = facts.False })),
+		name:  "R6.2 a voter stays while another voter's node has lost its etcd pod",
+		world: edits(world.Voter(d), world.Deleting(b), pod(c, func(p *facts.EtcdPod) { p.Present = facts.False })),
 		want:  waits(b, reason.WaitingForInstall).of("node-c"),
 	},
 	{
-		name:  "R6.2 a voter stays while the readiness of the etcd pod on another voter's node is unknown",
-		world: edits(world.Voter(d), world.Deleting(b), pod(c, func(p *facts.EtcdPod) { p.Ready = facts.Unknown })),
+		name:  "R6.2 a voter stays while a pod restarts whose install was taken back too late",
+		world: edits(world.Voter(d), world.Deleting(b), pod(c, func(p *facts.EtcdPod) { p.Revision, p.Ready = 2, facts.Unknown })),
 		want:  waits(b, reason.WaitingForInstall).of("node-c"),
-	},
-	{
-		name:  "R6.2 a voter stays while its own etcd pod is not ready",
-		world: edits(world.Voter(d), world.Deleting(b), pod(b, func(p *facts.EtcdPod) { p.Ready = facts.False })),
-		want:  waits(b, reason.WaitingForInstall).of("node-b"),
 	},
 	{
 		name: "R6.2 a voter stays while the node of one that remains is not known",
@@ -302,12 +303,12 @@ var replacedCases = []testCase{
 	},
 	{
 		name:  "R6.8 an install on a NotReady node whose machine stays holds back",
-		world: edits(world.Voter(d), world.Deleting(b), notReady(c), podNotReady(c)),
+		world: edits(world.Voter(d), world.Deleting(b), notReady(c), podNotReady(c), rollout(2), target(c, 2)),
 		want:  waits(b, reason.WaitingForInstall).of("node-c"),
 	},
 	{
 		name: "R6.8 a node whose readiness is unknown holds back although its machine is deleting",
-		world: edits(world.Voter(d), world.Deleting(b), podNotReady(b),
+		world: edits(world.Voter(d), world.Deleting(b), podNotReady(b), rollout(2), target(b, 2),
 			world.Node(b, func(n *facts.Node) { n.Ready = facts.Unknown })),
 		want: waits(b, reason.WaitingForInstall).of("node-b"),
 	},

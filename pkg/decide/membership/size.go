@@ -32,7 +32,8 @@ func (p *draft) thirdCanFollow(m *facts.HostedMember) reason.Finding {
 	switch {
 	case !first.NodePresent():
 		return reason.Finding{Reason: reason.VoterNodeUnknown, Subject: m.Label(), Other: first.Label()}
-	case !p.Guarded(first.NodeName):
+	case !p.Guarded(first.NodeName) && (first.Weak() == "" || !p.GuardRuns(first.NodeName)):
+		// The guard of a weak voter does not become Ready, and growing is how that voter gets replaced.
 		return reason.Finding{Reason: reason.WaitingForGuard, Subject: m.Label(), Other: string(first.NodeName)}
 	case p.MayBeInstalling(first.NodeName):
 		return reason.Finding{Reason: reason.WaitingForInstall, Subject: m.Label(), Other: string(first.NodeName)}

@@ -88,6 +88,7 @@ const (
 	R21_2 Rule = "R21.2"
 	R21_3 Rule = "R21.3"
 	R21_4 Rule = "R21.4"
+	R21_6 Rule = "R21.6"
 )
 
 // Reason is a stable CamelCase word for what is done or waited for; conditions, events, metrics and scripts show it.
@@ -376,6 +377,30 @@ const (
 	WaitingForDrainedVoter  Reason = "WaitingForDrainedVoter"
 	WaitingForLeaderMove    Reason = "WaitingForLeaderMove"
 )
+
+// Members and links that are half broken.
+const (
+	PeerLinkLosesPackets      Reason = "PeerLinkLosesPackets"
+	PeerLinkDropsLargePackets Reason = "PeerLinkDropsLargePackets"
+	PeerLinkSlow              Reason = "PeerLinkSlow"
+	PeerLinkFlaps             Reason = "PeerLinkFlaps"
+	MemberDiskFull            Reason = "MemberDiskFull"
+	MemberDiskTooSlow         Reason = "MemberDiskTooSlow"
+	MemberDiskHangs           Reason = "MemberDiskHangs"
+	MemberUnsteady            Reason = "MemberUnsteady"
+	MemberNotSteadyYet        Reason = "MemberNotSteadyYet"
+	WaitingForWeakVoter       Reason = "WaitingForWeakVoter"
+	DrainsWaitForWeakVoter    Reason = "DrainsWaitForWeakVoter"
+	LearnerCannotCarry        Reason = "LearnerCannotCarry"
+	LearnerAppliesNothing     Reason = "LearnerAppliesNothing"
+	LeaderLeavesFailingDisk   Reason = "LeaderLeavesFailingDisk"
+)
+
+// measurements is where a host logs what it has measured.
+const measurements = "`oc logs -n openshift-etcd etcd-{subject} -c etcd-readyz`"
+
+// repairWeakness stands for the remedy of the cause, which replaces it in a Finding.
+const repairWeakness = "follow the remedy of the cause; see docs/troubleshooting.md#a-member-cannot-carry-the-quorum"
 
 // repairLink is the remedy of everything that waits for a broken link.
 const repairLink = "allow TCP port 2380 between all control-plane nodes, in both directions; " +
@@ -676,7 +701,7 @@ var Entries = []Entry{
 		Unblock: "check that `oc get nodes -o wide` lists a Node with the address of {other}; if the Node was deleted, restart " +
 			"the kubelet on its host", DegradedAfter: 60 * time.Minute},
 	{Reason: WaitingForInstall, Rule: R6_2, Group: "Membership: removals that wait",
-		Message: "{subject} is waiting until node {other} has installed its revision and its etcd pod is ready",
+		Message: "{subject} is waiting until node {other} has installed its revision",
 		Unblock: "check `oc describe pod -n openshift-etcd etcd-{other}`", DegradedAfter: 60 * time.Minute},
 	{Reason: WaitingForEndpoints, Rule: R6_2, Group: "Membership: removals that wait",
 		Message: "{subject} cannot be removed until the etcd-endpoints ConfigMap lists exactly the {need} remaining voters",
@@ -1098,7 +1123,7 @@ var Entries = []Entry{
 	{Reason: InstallWaitsForVoter, Rule: R8_2, Group: "Rollout",
 		Message: "the install on node {subject} is waiting for voter {other}: without both, {have} healthy voters would remain, " +
 			"and quorum is {need}",
-		Unblock: "bring back or uncordon {other}, and check that its etcd and guard pods are ready: " +
+		Unblock: "bring back or uncordon {other}, and check that its etcd is ready and its guard pod runs: " +
 			"`oc get pods -n openshift-etcd -o wide`",
 		LastResort: "if the host is lost for good, {destroy}",
 		Destroys:   LosesHost, DestroysOther: true, DegradedAfter: 60 * time.Minute},
@@ -1290,7 +1315,7 @@ var Entries = []Entry{
 		Unblock:       "check that the operator pod can reach port 9980 on the control-plane nodes; the operator's log has each host's error",
 		DegradedAfter: 30 * time.Minute},
 	{Reason: WaitingForPeerLink, Rule: R21_1, Group: "The gate",
-		Message: "etcd cannot spare {subject} because {other} do not reach each other on port 2380",
+		Message: "etcd cannot spare {subject} because {other} do not reach each other on port 2380, or not reliably in the last minute",
 		Unblock: repairLink, DegradedAfter: 30 * time.Minute},
 	{Reason: LearnerWaitsForPeerLink, Rule: R5_2, Group: "The gate",
 		Message: "learner {subject} is not promoted until {other} are known to reach each other on port 2380",
@@ -1316,6 +1341,59 @@ var Entries = []Entry{
 	{Reason: WaitingForLeaderMove, Rule: R21_3, Group: "The gate",
 		Message: "{subject} is removed after it has transferred leadership",
 		Unblock: "wait; if the transfer keeps failing, the operator's log has the error", DegradedAfter: 10 * time.Minute},
+	{Reason: PeerLinkLosesPackets, Rule: R21_4, Group: "The gate",
+		Message: "the link from {subject} to {other} on port 2380 loses too many packets to carry Raft",
+		Unblock: "repair the network between these nodes, or replace one of them; " +
+			"`oc debug node/{subject} -- chroot /host ss -ti dport = :2380` shows the retransmissions, and so does " + measurements,
+		DegradedAfter: AtOnce},
+	{Reason: PeerLinkDropsLargePackets, Rule: R21_4, Group: "The gate",
+		Message: "the link from {subject} to {other} on port 2380 passes small packets, and drops those of full size",
+		Unblock: "lower the MTU of both nodes, or raise that of the network between them; " +
+			"`oc debug node/{subject} -- chroot /host ss -ti dport = :2380` shows the packet size (pmtu) and the retransmissions",
+		DegradedAfter: AtOnce},
+	{Reason: PeerLinkSlow, Rule: R21_4, Group: "The gate",
+		Message:       "the link from {subject} to {other} on port 2380 has so much delay that a request takes longer than an election timeout",
+		Unblock:       "check the route between these nodes; " + measurements + " shows the times",
+		DegradedAfter: AtOnce},
+	{Reason: PeerLinkFlaps, Rule: R21_4, Group: "The gate",
+		Message:       "the link from {subject} to {other} on port 2380 flaps: it has failed several times within a minute",
+		Unblock:       "repair the network between these nodes, or replace one of them; " + measurements + " shows the errors",
+		DegradedAfter: AtOnce},
+	{Reason: MemberDiskFull, Rule: R21_4, Group: "The gate",
+		Message: "the disk of {subject} is full: it has less than the {need} MB that etcd needs for its WAL",
+		Unblock: "free space, and leave /var/lib/etcd/member as it is; `oc debug node/{subject} -- chroot /host df -h /var/lib/etcd` " +
+			"shows how much is left",
+		DegradedAfter: AtOnce},
+	{Reason: MemberDiskTooSlow, Rule: R21_4, Group: "The gate",
+		Message:       "the disk of {subject} is too slow: its WAL syncs take {need} ms or more on average",
+		Unblock:       "stop other work on that disk, or replace the node with one that has a faster disk; " + measurements + " shows the times",
+		DegradedAfter: AtOnce},
+	{Reason: MemberDiskHangs, Rule: R21_4, Group: "The gate",
+		Message:       "the disk of {subject} is too slow or hangs: no WAL sync finishes, and the member serves no reads",
+		Unblock:       "look for I/O errors with `oc debug node/{subject} -- chroot /host dmesg`; repair the disk, or replace the node",
+		DegradedAfter: AtOnce},
+	{Reason: MemberUnsteady, Rule: R21_4, Group: "The gate",
+		Message:       "{subject} has failed to serve reads in time several times within a minute",
+		Unblock:       "check that node for restarts of etcd and for processor load; " + measurements + " shows the errors",
+		DegradedAfter: AtOnce},
+	{Reason: MemberNotSteadyYet, Rule: R21_6, Group: "The gate",
+		Message: "{subject} is still starting, or has been away or slow within the last minute or two",
+		Unblock: "wait; if that lasts, " + measurements + " shows why"},
+	{Reason: WaitingForWeakVoter, Rule: R21_6, Group: "The gate",
+		Message: "etcd cannot spare {subject} because {other}",
+		Unblock: repairWeakness, DegradedAfter: 30 * time.Minute},
+	{Reason: DrainsWaitForWeakVoter, Rule: R21_6, Group: "The gate",
+		Message: "drains are blocked because {other}",
+		Unblock: repairWeakness, DegradedAfter: 30 * time.Minute},
+	{Reason: LearnerCannotCarry, Rule: R21_6, Group: "The gate",
+		Message: "learner {subject} is not promoted because {other}",
+		Unblock: repairWeakness, DegradedAfter: 10 * time.Minute},
+	{Reason: LearnerAppliesNothing, Rule: R5_2, Group: "The gate",
+		Message: "learner {subject} is behind the voters, and has applied nothing for a minute",
+		Unblock: "check `oc logs -n openshift-etcd etcd-{subject} -c etcd`, and the disk of that node", DegradedAfter: 10 * time.Minute},
+	{Reason: LeaderLeavesFailingDisk, Rule: R21_3, Group: "The gate",
+		Message: "leadership moves from {subject}, whose disk is full or too slow for Raft, to {other}",
+		Unblock: Nothing},
 
 	{Reason: HoldInForce, Rule: R20_4, Group: "Holds",
 		Message: "a hold on {subject} delays rollouts, defragmentation, planned rotation and leader moves until {other}",

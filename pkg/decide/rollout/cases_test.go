@@ -310,7 +310,7 @@ var installCases = []testCase{
 		step:   closes(e),
 	},
 	down("its probe alone fails", false),
-	down("its pod is not ready", true, pod(c, func(p *facts.EtcdPod) { p.Ready = facts.False })),
+	down("its container is not ready", true, pod(c, func(p *facts.EtcdPod) { p.ContainerReady = facts.False })),
 	down("its container does not run", true, pod(c, func(p *facts.EtcdPod) { p.ContainerRunning = facts.False })),
 	down("its pod is gone", true, pod(c, func(p *facts.EtcdPod) { p.Present = facts.False })),
 	down("nobody could read its pod", false, pod(c, func(p *facts.EtcdPod) { *p = facts.EtcdPod{} })),
@@ -655,7 +655,7 @@ var survivorCases = []testCase{
 	survivor("on a machine without the hook that stays", true, machine(c, func(m *facts.Machine) { m.Hook = facts.HookMissing })),
 	survivor("without a machine", true, world.MachineGone(c)),
 	survivor("without a guard", false, world.GuardGone(c)),
-	survivor("whose guard is not ready", false, world.Guard(c, func(g *facts.Guard) { g.Ready = false })),
+	survivor("whose guard is Pending", false, world.Guard(c, func(g *facts.Guard) { g.Ready, g.Phase = false, facts.PodPending })),
 	survivor("whose guard is being deleted", false, world.Guard(c, func(g *facts.Guard) { g.Deleting = true })),
 	survivor("whose guard is outdated", true, world.Guard(c, func(g *facts.Guard) { g.Outdated = true })),
 	{

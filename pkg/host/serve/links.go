@@ -15,6 +15,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/host/carry"
 )
 
 const (
@@ -36,11 +37,20 @@ type linkReport struct {
 	Format string `json:"format"`
 	// Errors has an entry for each address that was asked for. It is empty if the peer port answered.
 	Errors map[string]string `json:"errors"`
+	// Weaknesses has an entry for each address whose link has not carried Raft throughout the last window (rule R21.6).
+	Weaknesses map[string]facts.Weakness `json:"weaknesses,omitempty"`
 }
 
 // Links answers LinksPath. It connects to peer ports as etcd on this host does, with a certificate of this host.
 type Links struct {
 	TLS etcdclient.TLSFiles
+	// measured is nil where links are only tried.
+	measured *carry.Links
+}
+
+// MeasuredLinks returns Links that go on measuring each link that was asked for, until ctx ends.
+func MeasuredLinks(ctx context.Context, files etcdclient.TLSFiles) Links {
+	return Links{TLS: files, measured: carry.NewLinks(ctx, files.Load)}
 }
 
 // ServeHTTP implements http.Handler.
@@ -61,22 +71,28 @@ func (l Links) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), peerTimeout)
 	defer cancel()
-	texts := make([]string, len(peers))
+	texts, weaknesses := make([]string, len(peers)), make([]facts.Weakness, len(peers))
 	var all sync.WaitGroup
 	for i, peer := range peers {
 		all.Go(func() {
-			switch err := etcdclient.ReachPeer(ctx, net.JoinHostPort(peer, peerPort), config); {
+			address := net.JoinHostPort(peer, peerPort)
+			switch err := etcdclient.ReachPeer(ctx, address, config); {
 			case err != nil && ctx.Err() != nil:
 				texts[i] = fmt.Sprintf("no answer from %s within %s", peer, peerTimeout)
 			case err != nil:
 				texts[i] = err.Error()
 			}
+			if l.measured != nil {
+				weaknesses[i] = l.measured.Weakness(ctx, address, texts[i] == "")
+			}
 		})
 	}
 	all.Wait()
-	report := linkReport{Format: linksFormat, Errors: map[string]string{}}
+	report := linkReport{Format: linksFormat, Errors: map[string]string{}, Weaknesses: map[string]facts.Weakness{}}
 	for i, peer := range peers {
-		report.Errors[peer] = texts[i]
+		if report.Errors[peer] = texts[i]; weaknesses[i] != "" {
+			report.Weaknesses[peer] = weaknesses[i]
+		}
 	}
 	w.Header().Set("Content-Type", "application/json")
 	// An error means that the client is gone.
@@ -127,11 +143,33 @@ func askHost(ctx context.Context, from *etcdclient.Member, peers []etcdclient.Me
 		return false
 	}
 	for i := range peers {
-		if text, tried := report.Errors[firstAddress(peers[i].PeerURLs)]; tried {
-			links[i].Reaches, links[i].Error = facts.Known(text == ""), facts.OneLine(text)
+		address := firstAddress(peers[i].PeerURLs)
+		if text, tried := report.Errors[address]; tried {
+			judgeLink(&links[i], text, report.Weaknesses[address])
 		}
 	}
 	return true
+}
+
+// judgeLink joins the error of one attempt with what the host has measured before. One success opens nothing.
+func judgeLink(l *facts.Link, failure string, weakness facts.Weakness) {
+	l.Reaches, l.Error, l.Weakness = facts.False, facts.OneLine(failure), weakness
+	switch {
+	case weakness.Lasting() != "":
+		// Attempts succeed now and then, and the report must not change with them.
+		l.Error = "the host has measured this fault: " + facts.OneLine(string(weakness))
+	case failure != "" && weakness == facts.WeakRecovering:
+		l.Weakness = facts.WeakSilent
+	case failure != "":
+	case weakness == "":
+		l.Reaches = facts.True
+	case weakness == facts.WeakStarting:
+		l.Reaches = facts.Unknown
+	case weakness == facts.WeakSilent:
+		l.Error = "a small request is answered, and a large one is not"
+	default:
+		l.Error = "it has failed within the last minute"
+	}
 }
 
 // askMember fills in the links of a member from etcd's metrics, which have no error text.

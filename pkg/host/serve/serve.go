@@ -13,11 +13,15 @@ import (
 	"strings"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 // Ready is where etcd says whether it is ready. A learner is, and so is a member without quorum: a restart would cure neither.
 const Ready = "/readyz?exclude=linearizable_read&exclude=non_learner"
+
+// livePath is answered whatever etcd does, for the liveness probe of the container itself (rule R12.4).
+const livePath = "/livez"
 
 // Config says what is served, and to whom.
 type Config struct {
@@ -39,6 +43,27 @@ type Config struct {
 	PrivateFiles bool
 	// Handlers are further routes, which always need such a certificate.
 	Handlers map[string]http.Handler
+	// Weakness, if set, must return nothing before a request for one of Paths with the parameter "carries" succeeds. That is
+	// the probe of a guard (rule R7.1). The hosts of earlier releases and of the stock operator ignore the parameter.
+	Weakness func() facts.Weakness
+}
+
+// weakness returns why a request fails whatever etcd answers; empty for none.
+func (c Config) weakness(r *http.Request) facts.Weakness {
+	if c.Weakness == nil || c.Paths[r.URL.Path] == "" || !r.URL.Query().Has("carries") {
+		return ""
+	}
+	return c.Weakness()
+}
+
+func (c Config) refuseWeak(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if weakness := c.weakness(r); weakness != "" {
+			http.Error(w, "the member cannot carry the quorum: "+string(weakness), http.StatusServiceUnavailable)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
 }
 
 // Run serves until ctx ends.
@@ -62,6 +87,7 @@ func (c Config) server() (*http.Server, error) {
 		}
 	}
 	mux := http.NewServeMux()
+	mux.HandleFunc(livePath, func(http.ResponseWriter, *http.Request) {})
 	for path, target := range c.Paths {
 		to, err := url.Parse(target)
 		if err != nil {
@@ -94,7 +120,7 @@ func (c Config) server() (*http.Server, error) {
 	}
 	return &http.Server{
 		Addr:    c.Address,
-		Handler: c.waitForEtcd(http.TimeoutHandler(mux, c.Patience, "etcd does not answer in time\n")),
+		Handler: c.waitForEtcd(http.TimeoutHandler(c.refuseWeak(mux), c.Patience, "etcd does not answer in time\n")),
 		// Anybody can connect, so a client must not be able to hold memory for long, or much of it.
 		ReadTimeout: c.Patience, WriteTimeout: 2 * c.Patience, IdleTimeout: 2 * c.Patience, MaxHeaderBytes: 16 << 10,
 		ConnState: (&connectionLimit{bySource: map[string]int{}}).track,

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
 )
 
@@ -95,13 +96,15 @@ func TestHealthIsWhatEtcdSaysOnItsHost(t *testing.T) {
 		TLS:   etcdclienttest.WriteFiles(t, t.TempDir(), authority.Issue(t, "a", loopback), authority),
 		// A busy machine takes seconds for a handshake.
 		Patience: 5 * time.Second,
+		Weakness: func() facts.Weakness { return facts.WeakSlowDisk },
 		Paths: map[string]string{
 			"/readyz": local.URL + "/readyz?exclude=linearizable_read", "/waits": local.URL + "/other", "/hangs": local.URL + "/hangs", "/gone": gone.URL,
 		},
 	})
 	for path, want := range map[string]string{
 		"/readyz": "200 ok", "/waits": "503 no data", "/hangs": "503 etcd does not answer in time", "/gone": "503 etcd does not answer: ", "/metrics": "404",
-		"/backup": "200 {}", "/none": "404",
+		"/backup": "200 {}", "/none": "404", "/livez": "200",
+		"/readyz?carries=true": "503 the member cannot carry the quorum: SlowDisk",
 	} {
 		if got, _, err := ask(t, url+path, authority, nil); err != nil || !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got %q, %v, want %q", path, got, err, want)

@@ -16,14 +16,13 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/host/carry"
 )
 
 const (
 	// StatusPath is answered with a facts.HostStatus: on port 9980, and on etcd's local port until etcd takes that over.
 	StatusPath = "/v1/status"
 
-	// minFreeBytes is what etcd preallocates: the current WAL segment and the next one.
-	minFreeBytes = 2 * 64_000_000
 	localTimeout = time.Second
 )
 
@@ -40,6 +39,19 @@ type Status struct {
 	// writing is held during a test write, so that a disk that hangs blocks only one thread.
 	writing sync.Mutex
 	syncs   syncWindow
+	member  *carry.Member
+}
+
+// MeasureMember measures until ctx ends whether the member can carry the quorum, so that the status says it (rule R21.6).
+// It needs Data. weakness is for Config, and stopped must be called before an orderly exit.
+func (s *Status) MeasureMember(ctx context.Context, hostDirectory string) (weakness func() facts.Weakness, stopped func()) {
+	s.member = &carry.Member{Etcd: carry.Etcd{
+		Read: carry.ReadAt(s.Local), Syncs: carry.SyncsAt(s.Local), ID: s.Data,
+		Free: func() (int64, error) { return files.Free(s.DataDirectory) },
+	}}
+	stopped = s.member.CountCrashes(hostDirectory)
+	go s.member.Run(ctx)
+	return s.member.Weakness, stopped
 }
 
 // ServeHTTP implements http.Handler.
@@ -56,6 +68,9 @@ func (s *Status) read(ctx context.Context) facts.HostStatus {
 	}
 	status := s.cause(ctx, free)
 	status.FreeBytes, status.Syncs = free, s.syncs.times()
+	if s.member != nil {
+		status.Measures, status.Weakness = true, s.member.Await(ctx)
+	}
 	if s.Data != nil {
 		if cluster, member := s.Data(); member != 0 {
 			status.DataCluster, status.DataMember = strconv.FormatUint(cluster, 16), member.String()
@@ -78,9 +93,9 @@ func (s *Status) cause(ctx context.Context, free *int64) facts.HostStatus {
 		// The kubelet may wait five minutes before it starts the container that would say so.
 		return facts.NewHostStatus(facts.HostDisabled, "etcd is disabled on this host")
 	}
-	if free != nil && *free < minFreeBytes {
+	if free != nil && *free < facts.MinFreeBytes {
 		return facts.NewHostStatus(facts.HostDiskFull,
-			fmt.Sprintf("%s has less than %d MB free, which etcd needs for its WAL", s.DataDirectory, minFreeBytes/1_000_000))
+			fmt.Sprintf("%s has less than %d MB free, which etcd needs for its WAL", s.DataDirectory, facts.MinFreeBytes/1_000_000))
 	}
 	// The error has the name of the test file, which changes each time.
 	if errno, failed := errors.AsType[syscall.Errno](s.testWrite()); failed {

@@ -65,7 +65,7 @@ func TestAHostSaysWhyItsEtcdIsDown(t *testing.T) {
 	if err := os.WriteFile(bad, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	const roomy, full = minFreeBytes, minFreeBytes - 1
+	const roomy, full = facts.MinFreeBytes, facts.MinFreeBytes - 1
 	for name, test := range map[string]struct {
 		local, data string
 		free        int64

@@ -2,22 +2,14 @@ package serve
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"io"
 	"log/slog"
 	"slices"
 	"sync"
 	"time"
 
-	"github.com/prometheus/common/expfmt"
-	"github.com/prometheus/common/model"
-
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
-	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/host/carry"
 )
-
-const syncMetric = "etcd_disk_wal_fsync_duration_seconds"
 
 // syncTotals count from the start of etcd.
 type syncTotals struct {
@@ -50,20 +42,8 @@ func (s *Status) WatchSyncs(ctx context.Context, every time.Duration) {
 func (s *Status) readSyncs(ctx context.Context) (syncTotals, error) {
 	ctx, cancel := context.WithTimeout(ctx, facts.SyncPeriod)
 	defer cancel()
-	return etcdclient.GetAs(ctx, s.Local+"/metrics", nil, parseSyncs)
-}
-
-func parseSyncs(metrics io.Reader) (syncTotals, error) {
-	parser := expfmt.NewTextParser(model.UTF8Validation)
-	families, err := parser.TextToMetricFamilies(metrics)
-	if err != nil {
-		return syncTotals{}, fmt.Errorf("parse metrics: %w", err)
-	}
-	series := families[syncMetric].GetMetric()
-	if len(series) != 1 {
-		return syncTotals{}, errors.New("the metrics lack " + syncMetric)
-	}
-	return syncTotals{series[0].GetHistogram().GetSampleCount(), series[0].GetHistogram().GetSampleSum()}, nil
+	syncs, err := carry.SyncsAt(s.Local)(ctx)
+	return syncTotals{syncs.Count, syncs.Seconds}, err
 }
 
 // add closes a period. The window starts again if etcd did not answer (zero totals), was restarted or synced nothing.

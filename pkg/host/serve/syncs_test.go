@@ -55,7 +55,7 @@ func TestSyncTimesCoverTheLastPeriodsWithoutAGap(t *testing.T) {
 func TestAnswersWithoutSyncTimesAreErrors(t *testing.T) {
 	for want, answer := range map[string]http.HandlerFunc{
 		"404":           http.NotFound,
-		"parse metrics": func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "<html>") },
+		"parse metrics": func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "etcd_server_has_leader <html>") },
 		"lack":          func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "other_metric 1") },
 	} {
 		server := httptest.NewServer(answer)

@@ -19,7 +19,7 @@ func (c Config) waitForEtcd(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		own, _ := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
 		if target := c.Paths[r.URL.Path]; target != "" && r.URL.Query().Has("wait") && hostOf(r.RemoteAddr) == hostOf(own.String()) {
-			for !c.succeeds(r.Context(), target) {
+			for c.weakness(r) != "" || !c.succeeds(r.Context(), target) {
 				select {
 				case <-r.Context().Done():
 					return

@@ -216,7 +216,8 @@ func TestTheShapeOfABudgetIsRepairedAndNothingLowered(t *testing.T) {
 				x := newBench(t)
 				x.change(edit)
 				x.pass(0, edits...)
-				want := budget(2)
+				// Without members it is also closed.
+				want := budget(map[string]int{"certain": 2, "blind": 3}[doubt])
 				if diff := cmp.Diff(want.Spec, x.budget().Spec); diff != "" {
 					t.Errorf("%s: unexpected budget (-want +got):\n%s", doubt, diff)
 				}

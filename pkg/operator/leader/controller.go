@@ -45,8 +45,8 @@ func New(
 
 func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	switch {
-	case p.Leader.Reason == reason.LeaderLeavesBrokenLink:
-		moved, err := c.leaveBrokenLink(ctx, p)
+	case isRepair(p.Leader.Reason):
+		moved, err := c.repair(ctx, p)
 		r.Again = moved
 		r.Fail(err)
 	case p.Leader.To != 0:
@@ -102,7 +102,7 @@ func (c *controller) move(ctx context.Context, p *pass.Pass) error {
 // conditions leave the measured times out: each change of a message is a write to the etcd that is slow.
 func conditions(p *pass.Pass, degraded, _ []pass.Line) []operatorv1.OperatorCondition {
 	var found []reason.Finding
-	if p.Leader.Reason != reason.LeaderNotSlow && p.Leader.Reason != reason.LeaderLeavesBrokenLink {
+	if p.Leader.Reason != reason.LeaderNotSlow && !isRepair(p.Leader.Reason) {
 		found = append(found, p.Leader.Finding)
 	}
 	unknown := !p.Snapshot.MemberList.Holds()

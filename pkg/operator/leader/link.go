@@ -5,21 +5,26 @@ import (
 	"errors"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/lease"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
 const (
-	// linkInterval is the least time between two moves away from a broken link. One that fails blocks writes for a second.
+	// linkInterval is the least time between two such repairs. One that fails blocks writes for a second.
 	linkInterval = time.Minute
 	// vetoTimeout is how long the API server has to say that this process may not act.
 	vetoTimeout = time.Second
 )
 
-// leaveBrokenLink moves leadership to a voter that reaches all members (rule R21.3). It must not depend on the API server,
+func isRepair(r reason.Reason) bool {
+	return r == reason.LeaderLeavesBrokenLink || r == reason.LeaderLeavesFailingDisk
+}
+
+// repair moves leadership away from a broken link or a failing disk (rule R21.3). It must not depend on the API server,
 // whose requests may hang at the very member that this move brings back. It takes no voter away.
-func (c *controller) leaveBrokenLink(ctx context.Context, p *pass.Pass) (moved bool, err error) {
+func (c *controller) repair(ctx context.Context, p *pass.Pass) (moved bool, err error) {
 	if c.Clock.Since(c.leftLinkAt) < linkInterval {
 		return false, nil
 	}
@@ -37,7 +42,7 @@ func (c *controller) leaveBrokenLink(ctx context.Context, p *pass.Pass) (moved b
 	c.leftLinkAt = c.Clock.Now()
 	change := etcdclient.Change{Endpoints: p.Endpoints, Judged: etcdclient.JudgedFrom(&p.Snapshot), Through: p.Snapshot.Leader}
 	if err := c.etcd.MoveLeader(ctx, change, p.Leader.To); err != nil {
-		c.Recorder.Warningf(eventFailed, "leadership may still be on %s, which has a broken link: %v", p.Leader.Subject, err)
+		c.Recorder.Warningf(eventFailed, "leadership may still be on %s, which has a broken link or a failing disk: %v", p.Leader.Subject, err)
 		return false, err
 	}
 	c.Recorder.Event(eventMoved, p.Leader.Message())

@@ -50,3 +50,24 @@ func TestWhileARestoredClusterGrowsBackOnlyHostsThatNeedHelpAreNamed(t *testing.
 		t.Errorf("got %+v", got)
 	}
 }
+
+// R21.4
+func TestAHalfBrokenMemberOrLinkIsNamedWithItsRemedy(t *testing.T) {
+	weak := func(w facts.Weakness) factstest.Edit {
+		return factstest.Member(b, func(m *facts.Member) { m.Weakness = w })
+	}
+	h := newHarness(t, operatorv1.Managed)
+	h.mustSee(weak(facts.WeakRecovering))
+	h.want("EtcdMembersDegraded", no, expected, "")
+	h.mustSee(weak(facts.WeakFullDisk))
+	if got := h.condition("EtcdMembersDegraded"); got.Reason != "MemberDiskFull" || !strings.Contains(got.Message, "node/node-b -- chroot /host df") ||
+		!strings.Contains(h.table()["b"], `"weakness":"FullDisk"`) {
+		t.Errorf("got %+v, and the ConfigMap has %v", got, h.table())
+	}
+	h.mustSee(factstest.CutOneWay(b, c))
+	h.mustSee(factstest.CutOneWay(b, c), factstest.Link(b, c, func(l *facts.Link) { l.Weakness = facts.WeakLoss }))
+	if got := h.condition(LinksDegraded); got.Reason != "PeerLinkLosesPackets" || !strings.Contains(got.Message, "from node-b to node-c") ||
+		observe.LinksReportedIn(h.table())[0].Weakness != facts.WeakLoss {
+		t.Errorf("got %+v, and the ConfigMap has %v", got, h.table())
+	}
+}

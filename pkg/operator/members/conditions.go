@@ -10,6 +10,7 @@ import (
 	operatorv1 "github.com/openshift/api/operator/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -70,6 +71,10 @@ func memberConditions(p *pass.Pass, due []reason.Finding) []operatorv1.OperatorC
 			sick = append(sick, pass.Line{Reason: unhealthy, Text: phrase(m)})
 		case !m.Started:
 			moving = append(moving, pass.Line{Reason: notStarted, Text: phrase(m)})
+		}
+		// A host whose etcd is down has its own words, below.
+		if fault := view.Fault(m); fault != "" && membership.Cause(view, m.Node).Reason == "" {
+			sick = append(sick, pass.Say(gate.AboutWeakness(m.Label(), fault))...)
 		}
 	}
 	for _, node := range view.SortedNodes {

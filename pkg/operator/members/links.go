@@ -39,7 +39,7 @@ func (c *controller) updateLinks(view *facts.View) {
 		}
 	}
 	same := func(a, b facts.Link) bool {
-		return observe.SameEnds(a, b) && (pass.SayTheSame(a.Error, b.Error) || now.Sub(r.changed) < errorInterval)
+		return observe.SameEnds(a, b) && a.Weakness.Lasting() == b.Weakness.Lasting() && (pass.SayTheSame(a.Error, b.Error) || now.Sub(r.changed) < errorInterval)
 	}
 	if broken := observe.LinksToReport(view, r.broken); !slices.EqualFunc(broken, r.broken, same) {
 		r.broken, r.changed = broken, now

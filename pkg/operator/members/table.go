@@ -33,17 +33,20 @@ type row struct {
 	observe.ReportedLinks
 	observe.ReportedOutage
 	observe.ReportedVote
+	observe.ReportedWeakness
 }
 
 // table returns the data of the ConfigMap: key is the member's id in hexadecimal. A database size stays as it was published
 // until it differs by more than a tenth and more than 16 MiB, so that a cluster at rest writes nothing.
 func table(s *facts.Snapshot, broken []facts.Link, published map[string]string) map[string]string {
 	data := make(map[string]string, len(s.Members))
-	for _, m := range facts.NewView(s).SortedMembers {
+	view := facts.NewView(s)
+	for _, m := range view.SortedMembers {
 		r := rowOf(m)
+		r.Weakness = view.Fault(m)
 		for _, l := range broken {
 			if l.From == m.ID {
-				r.BrokenLinks = append(r.BrokenLinks, observe.ReportedLink{To: l.To.String(), Error: l.Error})
+				r.BrokenLinks = append(r.BrokenLinks, observe.ReportedLink{To: l.To.String(), Error: l.Error, Weakness: l.Weakness.Lasting()})
 			}
 		}
 		var before row

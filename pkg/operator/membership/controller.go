@@ -128,7 +128,7 @@ func deathConfirmedAt(p *pass.Pass) time.Time {
 // nextProbeOfLearner returns when a learner that is starting is probed again; the zero time if there is none.
 func (c *controller) nextProbeOfLearner(p *pass.Pass) time.Time {
 	switch decide.Joining(&p.Membership).Reason {
-	case reason.WaitingForLearnerToStart, reason.LearnerNotHealthy, reason.WaitingForLearnerToCatchUp:
+	case reason.WaitingForLearnerToStart, reason.LearnerNotHealthy, reason.WaitingForLearnerToCatchUp, reason.LearnerCannotCarry:
 		if c.Clock.Since(c.changedAt) < learnerWindow {
 			return c.Clock.Now().Add(learnerInterval)
 		}

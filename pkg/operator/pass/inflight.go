@@ -24,7 +24,7 @@ func unseen(s *facts.Snapshot) bool {
 }
 
 func moving(s *facts.Snapshot) bool {
-	return slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Learner || !m.IsHealthy() || m.OldAddress }) ||
+	return slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Learner || !m.IsHealthy() || m.OldAddress || m.Weak() != "" }) ||
 		slices.ContainsFunc(s.Links, func(l facts.Link) bool { return !l.Reaches.Holds() }) || len(s.OpenCalls) > 0 || s.OpenCallsUnknown ||
 		slices.ContainsFunc(s.Machines, func(m facts.Machine) bool { return m.Deleting }) ||
 		slices.ContainsFunc(s.NodeStatuses, func(n facts.NodeStatus) bool { return n.Target != 0 })

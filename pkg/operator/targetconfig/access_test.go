@@ -93,7 +93,7 @@ func TestNoContainerThatAnswersTheNetworkWritesWhatRootRunsOrReadsBackups(t *tes
 				slices.ContainsFunc(s.Capabilities.Add, func(c corev1.Capability) bool { return c != "SYS_NICE" }) {
 				t.Errorf("%s has privileges: %+v", name, s)
 			}
-			if slices.Contains(offline, name) && (len(c.Ports) > 0 || c.ReadinessProbe != nil || c.LivenessProbe != nil) {
+			if slices.Contains(offline, name) && (len(c.Ports) > 0 || c.ReadinessProbe != nil || c.LivenessProbe != nil && c.LivenessProbe.Exec == nil) {
 				t.Errorf("%s answers the network", name)
 			}
 			for _, directory := range runByRoot {

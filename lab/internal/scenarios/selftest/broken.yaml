@@ -518,7 +518,7 @@
   rule: R7.2
   about: a voter's guard counts for a vote, whether the voter answers or not
   changes: [*guard-is-vote]
-  breaks: wait until budget.disruptionsAllowed == 0
+  breaks: wait until budget.minAvailable == 3
 - scenario: asleep-too-long
   rule: R14.8
   about: the operator does not go on from what hosts did when they woke up
@@ -985,3 +985,31 @@
   - function: pkg/operator/members.New
     begin: "return pass.Controller{Name: Name, Act: func(context.Context, *pass.Pass) pass.Result { return pass.Result{} }}"
   breaks: lab-gather
+- scenario: half-broken-links
+  rule: R21.6
+  about: one good probe opens a link
+  changes:
+  - function: pkg/host/serve.judgeLink
+    begin: weakness = ""
+  breaks: wait until let c = condition("EtcdPeerLinksDegraded")
+- scenario: half-broken-disks
+  rule: R21.6
+  about: no member is ever weak
+  changes:
+  - function: pkg/decide/facts.Member.Weak
+    begin: return ""
+  breaks: wait until let c = condition("EtcdMembersDegraded")
+- scenario: budget-without-operator
+  rule: R7.1
+  about: the probe of a guard does not ask whether the member serves
+  changes:
+  - function: pkg/host/serve.Config.weakness
+    begin: return ""
+  breaks: wait until budget.disruptionsAllowed == 0
+- scenario: poor-cluster
+  rule: R21.6
+  about: each link is taken for lossy
+  changes:
+  - function: pkg/host/serve.judgeLink
+    begin: weakness = facts.WeakLoss
+  breaks: did not hold all the time

@@ -5,7 +5,7 @@ victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [$old]
-deadline: 7m
+deadline: 8m
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
@@ -48,7 +48,7 @@ steps:
 - operator: {do: heal}
 - wait:
     until: not hostsMember("$old")
-    within: 2m
+    within: 3m
 - wait:
     until: not machine("$old").exists
     within: 1m

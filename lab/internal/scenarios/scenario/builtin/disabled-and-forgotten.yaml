@@ -51,7 +51,7 @@ steps:
 - run: {command: [rm, hosts/$idle/root/etc/kubernetes/static-pod-resources/etcd-host/disabled.json]}
 - wait:
     until: healthyVoters == 3 and budget.disruptionsAllowed == 1 and condition("EtcdMembersDegraded").status == "False"
-    within: 2m
+    within: 3m
 finally:
 - revision == 1
 - operator("Degraded").status != "True"

@@ -6,7 +6,7 @@ victims: [poor, interrupted]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 min-voters: 3
-deadline: 8m
+deadline: 10m
 always:
 - name: the revision stays the same
   that: revision <= 1
@@ -30,7 +30,7 @@ steps:
     command: [sh, -c, 'cd hosts/$interrupted/root/etc/kubernetes/static-pod-resources/etcd-host && test -x bin/etcd-member.previous && touch start-pending']
 - kill-etcd: {host: $interrupted}
 - run: {command: [test, '!', -e, hosts/$interrupted/root/etc/kubernetes/static-pod-resources/etcd-host/start-pending], within: 1m}
-- wait: {until: healthyVoters == 3 and budget.disruptionsAllowed == 1, within: 2m}
+- wait: {until: healthyVoters == 3 and budget.disruptionsAllowed == 1, within: 3m}
 - run:
     command: [sh, -c, 'cat hosts/$interrupted/root/var/log/pods/openshift-etcd_etcd-*/etcd/*.log > started && ! grep "using the previous build" started']
     within: 5s

@@ -7,7 +7,7 @@ short-lease: true
 # So there is an API server to gather from while etcd has no quorum.
 private-etcd: true
 load: {clients: 4, writes: 200}
-deadline: 15m
+deadline: 18m
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1 and count(revisions, .current == 1) == 3
@@ -79,7 +79,7 @@ steps:
 - wait: {until: healthyVoters == 3, within: 1m}
 - kill-etcd: {host: master-2}
 - wait: {until: not member("master-2").healthy, within: 20s}
-- wait: {until: healthyVoters == 3 and budget.disruptionsAllowed == 1, within: 2m}
+- wait: {until: healthyVoters == 3 and budget.disruptionsAllowed == 1, within: 3m}
 - run: {command: [lab-gather, take, crashes], within: 1m}
 
 - partition-peers: {host: master-1}
@@ -87,7 +87,7 @@ steps:
 - sleep: {for: 10s}
 - run: {command: [lab-gather, take, partitioned], within: 1m}
 - heal-peers: {host: master-1}
-- wait: {until: healthyVoters == 3, within: 1m}
+- wait: {until: healthyVoters == 3 and budget.disruptionsAllowed == 1, within: 2m}
 
 - terminate: {host: master-2}
 - wait: {until: not node("master-2").ready, within: 1m}

@@ -1,5 +1,5 @@
 name: hanging-helpers
-about: The containers beside etcd hang on all hosts; etcd goes on, nothing is installed, and none of its processes is started again.
+about: The containers beside etcd hang on all hosts; the kubelets restart them, and etcd goes on without a restart.
 control-planes: 3
 operator-pod: true
 load: {clients: 6, writes: 240}
@@ -14,13 +14,12 @@ steps:
 - wait:
     until: count(guards, .ready) == 0
     within: 1m
-- hold:
-    that: healthyVoters == 3 and all(revisions, .target == 0)
-    for: 1m
+- assert: {name: nothing is installed, that: 'healthyVoters == 3 and all(revisions, .target == 0)'}
 - run:
-    command: [pkill, -CONT, -f, etcd-member (health|metrics|backup)]
+    command: [bash, -c, 'ps -e -o stat=,args= >log/processes.txt && ! grep "^T.*etcd-member" log/processes.txt']
+    within: 100s
 - wait:
-    until: count(guards, .ready) == 3
+    until: count(guards, .ready) == 3 and budget.disruptionsAllowed == 1
     within: 1m
 # Prometheus may not have read the members before their proxies stopped.
 - hold:

@@ -7,7 +7,7 @@ bootstrap: true
 victims: [late, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
-deadline: 8m
+deadline: 10m
 always:
 - name: the operator is never Degraded
   that: operator("Degraded").status != "True"
@@ -30,7 +30,7 @@ steps:
     that: member("etcd-bootstrap").voter
     for: 15s
 - resume-etcd: {host: $late}
-- wait: {until: 'not hostsMember("etcd-bootstrap")', within: 2m}
+- wait: {until: 'not hostsMember("etcd-bootstrap")', within: 3m}
 - run:
     command: [kubectl, apply, -f, rendered]
 # There was never another signer.

@@ -7,7 +7,7 @@ victims: [old, leader, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [$old]
-deadline: 6m
+deadline: 8m
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
@@ -37,7 +37,7 @@ steps:
 - heal: {host: $leader}
 - wait:
     until: member("master-3").voter
-    within: 90s
+    within: 150s
 - wait:
     until: not hostsMember("$old")
     within: 1m

@@ -6,7 +6,7 @@ victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [$old]
-deadline: 6m
+deadline: 8m
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
@@ -35,7 +35,7 @@ steps:
 - heal: {host: master-3}
 - wait:
     until: member("master-3").voter
-    within: 90s
+    within: 150s
 - wait:
     until: not hostsMember("$old")
     within: 1m

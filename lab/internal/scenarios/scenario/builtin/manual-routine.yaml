@@ -24,6 +24,7 @@ steps:
       oc get etcd cluster -o jsonpath='{range .status.conditions[*]}{.type}={.status} {.reason}: {.message}{"\n"}{end}' | grep ^EtcdMembersDegraded=False
       oc get etcd cluster -o jsonpath='{.status.conditions[?(@.type=="EtcdMembersDegraded")].message}'
       oc logs -n openshift-etcd etcd-master-0 -c etcd --tail=20 | grep level
+      oc logs -n openshift-etcd etcd-master-0 -c etcd-readyz | grep "can carry the quorum"
       oc rsh -n openshift-etcd -c etcdctl etcd-master-0 etcdctl member list -w table | grep -c started | grep -x 3
       oc get etcd cluster -o jsonpath='{.status.conditions[?(@.type=="EtcdBackupsCurrent")].message}' | grep '^master-2: '
     within: 3m

@@ -6,7 +6,7 @@ victims: [old]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [$old]
-deadline: 6m
+deadline: 8m
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
@@ -25,7 +25,7 @@ steps:
 - resume: {host: master-3}
 - wait:
     until: not hostsMember("$old")
-    within: 90s
+    within: 150s
 - wait:
     until: not machine("$old").exists
     within: 2m

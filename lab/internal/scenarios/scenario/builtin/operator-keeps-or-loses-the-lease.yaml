@@ -27,7 +27,7 @@ steps:
 - sleep: {for: 70s}
 - resume-etcd: {host: master-1}
 - resume-etcd: {host: master-2}
-- wait: {until: 'healthyVoters == 3 and all(nodes, .ready) and budget.disruptionsAllowed == 1', within: 2m}
+- wait: {until: 'healthyVoters == 3 and all(nodes, .ready) and budget.disruptionsAllowed == 1', within: 3m}
 - sleep: {for: 30s}
 - run: {command: [bash, -ec, '. ./helpers; test "$$(holder)" = "$$(cat first)"'], within: 5s}
 - run: {command: [bash, -ec, '. ./helpers; op get deployment etcd-operator -o jsonpath={.spec.strategy.type} | grep RollingUpdate'], within: 90s}

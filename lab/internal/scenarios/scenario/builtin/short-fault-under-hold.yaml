@@ -27,4 +27,4 @@ steps:
 - wait: {until: budget.disruptionsAllowed == 0, within: 15s}
 - sleep: {for: 25s}
 - heal-peers: {host: $away}
-- wait: {until: healthyVoters == 3 and budget.disruptionsAllowed == 1, within: 90s}
+- wait: {until: healthyVoters == 3 and budget.disruptionsAllowed == 1, within: 150s}

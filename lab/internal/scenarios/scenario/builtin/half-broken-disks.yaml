@@ -1,0 +1,49 @@
+name: half-broken-disks
+about: A disk takes more than a second for a sync, fills up, and hangs. Each is named; only that host can be drained, and it is replaced. It needs strace.
+control-planes: 3
+operator-pod: true
+operator-on: $other
+fsync: true
+data-disks: true
+victims: [old, other]
+# A client waits for each answer, also at the slow member.
+load: {clients: 30, writes: 200}
+max-write-gap: 20s
+gone: [$old]
+deadline: 14m
+steps:
+- wait:
+    until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
+    within: 3m
+- sleep: {for: 15s}
+- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $old," | cut -d, -f1)']}
+- wait: {until: 'member("$old").leader', within: 20s}
+- crawl-disk: {host: $old}
+- wait:
+    until: 'let c = condition("EtcdMembersDegraded"); c.status == "True" and c.message contains "the disk of $old is too slow: its WAL"'
+    within: 1m
+- wait: {until: 'not member("$old").leader and budget.disruptionsAllowed == 0', within: 30s}
+- drain: {node: $other, expect: refused, within: 15s}
+- uncordon: {node: $other}
+- drain: {node: $old, within: 3m}
+- uncordon: {node: $old}
+- heal-disk: {host: $old}
+- fill-disk: {host: $old}
+- wait:
+    until: 'let c = condition("EtcdMembersDegraded"); c.status == "True" and c.message contains "the disk of $old is full"'
+    within: 1m
+- run:
+    command: [sh, -c, 'oc-etcd explain >log/explain.txt; tr -s " \n" " " <log/explain.txt | grep "the disk of $old is full"']
+- drain: {node: $other, expect: refused, within: 15s}
+- uncordon: {node: $other}
+- free-disk: {host: $old}
+- wait: {until: budget.disruptionsAllowed == 1, within: 90s}
+- hang-disk: {host: $old}
+- wait:
+    until: 'let c = condition("EtcdMembersDegraded"); c.status == "True" and c.message contains "the disk of $old is too slow or hangs"'
+    within: 1m
+- create: {machine: master-3, like: $old}
+- delete: {machine: $old}
+- wait: {until: 'not machine("$old").exists and healthyVoters == 3', within: 5m}
+finally:
+- condition("EtcdMembersDegraded").status == "False" and budget.disruptionsAllowed == 1

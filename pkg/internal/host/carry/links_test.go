@@ -1,0 +1,211 @@
+package carry
+
+import (
+	"context"
+	"crypto/tls"
+	"math/rand/v2"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"slices"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+)
+
+// A network returns the sample of a link at a time.
+type network func(since time.Duration) sample
+
+var (
+	good    = sample{took: time.Millisecond}
+	timeout = sample{err: os.ErrDeadlineExceeded, took: stepTimeout, resent: 1448}
+	refused = sample{err: syscall.ECONNREFUSED, refused: true}
+)
+
+// measure returns the weakness of a link in each second.
+func measure(t *testing.T, seconds int, n network) (found []facts.Weakness) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		began := time.Now()
+		links := &Links{ctx: ctx, links: map[string]*link{}, newProbe: func(string) (func(context.Context) sample, func()) {
+			return func(ctx context.Context) sample {
+				s := n(time.Since(began))
+				sleep(ctx, s.took)
+				return s
+			}, func() {}
+		}}
+		for range seconds {
+			found = append(found, links.Weakness(ctx, "peer", false))
+			time.Sleep(time.Second)
+		}
+	})
+	return found
+}
+
+// losing drops a share of the packets of that size, and retransmits them in time.
+func losing(share float64, packetBytes uint64) network {
+	random := rand.New(rand.NewPCG(1, 2))
+	return func(time.Duration) sample {
+		s := good
+		for left := paddingBytes / packetBytes; left > 0; {
+			if random.Float64() < share {
+				s.resent += packetBytes
+			} else {
+				left--
+			}
+		}
+		return s
+	}
+}
+
+func always(s sample) network { return func(time.Duration) sample { return s } }
+
+func between(from, to time.Duration, n network) network {
+	return func(at time.Duration) sample {
+		if from <= at && at < to {
+			return n(at)
+		}
+		return good
+	}
+}
+
+func flapping(down, every time.Duration) network {
+	return func(at time.Duration) sample { return between(0, down, always(timeout))(at % every) }
+}
+
+func TestAHalfBrokenLinkIsNamedAndTheNameDoesNotFlap(t *testing.T) {
+	for name, test := range map[string]struct {
+		network network
+		want    facts.Weakness
+	}{
+		"30 % loss":            {losing(0.3, 1448), facts.WeakLoss},
+		"30 % of jumbo frames": {losing(0.3, 8948), facts.WeakLoss},
+		"lost SYNs":            {always(sample{err: os.ErrDeadlineExceeded, took: stepTimeout, connect: afterLoss}), facts.WeakLoss},
+		"large frames":         {always(sample{err: os.ErrDeadlineExceeded, took: stepTimeout, connect: atOnce, resent: 9000}), facts.WeakSize},
+		"delay":                {always(sample{took: linkDeadline + 1, roundTrip: linkDeadline / 2}), facts.WeakDelay},
+		"down for 5 s of 15":   {flapping(5*time.Second, 15*time.Second), facts.WeakUnsteady},
+		"down for 10 s of 30":  {flapping(10*time.Second, 30*time.Second), facts.WeakUnsteady},
+		"retransmissions after each outage": {func(at time.Duration) sample {
+			return []sample{timeout, {took: time.Second, resent: paddingBytes, connect: afterLoss}, good, good, good}[at/(3*time.Second)%5]
+		}, facts.WeakUnsteady},
+		"so much delay that SYNs are repeated": {
+			always(sample{err: os.ErrDeadlineExceeded, took: stepTimeout, connect: afterLoss, roundTrip: 2 * time.Second}), facts.WeakDelay,
+		},
+		"a cut": {always(timeout), facts.WeakSilent},
+	} {
+		found := measure(t, 800, between(time.Minute, 10*time.Minute, test.network))
+		for second := 60 + 30; second < 600; second++ {
+			if found[second] == "" || second >= 60+45 && found[second] != test.want {
+				t.Fatalf("%s: got %q after %d s, want %q", name, found[second], second-60, test.want)
+			}
+		}
+		if found[59] != "" || found[620] == "" || found[670] != "" {
+			t.Errorf("%s: got %q before, and %q and %q at 20 s and 70 s after the end", name, found[59], found[620], found[670])
+		}
+	}
+}
+
+func TestAPoorLinkCarries(t *testing.T) {
+	for name, n := range map[string]network{
+		"1 % loss":                 losing(0.01, 1448),
+		"1 % of jumbo frames":      losing(0.01, 8948),
+		"much delay":               always(sample{took: linkDeadline, roundTrip: linkDeadline / 2}),
+		"busy processors":          between(time.Minute, 5*time.Minute, always(sample{took: 2 * linkDeadline, resent: 87})),
+		"a peer whose etcd stalls": between(time.Minute, 5*time.Minute, always(sample{err: os.ErrDeadlineExceeded, took: stepTimeout})),
+		"a short outage":           between(time.Minute, time.Minute+2*time.Second, always(timeout)),
+	} {
+		for second, weakness := range measure(t, 600, n) {
+			if weakness != "" && second > 10 {
+				t.Fatalf("%s: got %q after %d s", name, weakness, second)
+			}
+		}
+	}
+}
+
+func TestARebootOfThePeerDoesNotSitOutTheWindow(t *testing.T) {
+	found := measure(t, 300, func(at time.Duration) sample {
+		// The host is off, then it is up, then etcd listens and opens its database.
+		return []sample{good, timeout, refused, {err: os.ErrDeadlineExceeded, took: stepTimeout, connect: atOnce}, good}[at/time.Minute]
+	})
+	if found[100] != facts.WeakSilent || found[200] != facts.WeakStarting || found[245] != "" {
+		t.Errorf("got %q, %q and %q", found[100], found[200], found[245])
+	}
+}
+
+func TestAFirewallThatRejectsNowAndThenIsNoRestart(t *testing.T) {
+	found := measure(t, 300, func(at time.Duration) sample { return []sample{good, refused, refused}[at/(10*time.Second)%3] })
+	if again := slices.Index(found[43:], ""); found[35] != "" || again >= 0 {
+		t.Errorf("got %q after the first time, and it carries again %d s after the second", found[35], again)
+	}
+}
+
+func TestAMemberThatJoinsAgainAtItsAddressDoesNotSitOutTheWindow(t *testing.T) {
+	// It waits to be added, catches up, and restarts.
+	found := measure(t, 40, func(at time.Duration) sample {
+		return []sample{good, refused, refused, refused, good, good, refused, good}[min(at/(5*time.Second), 7)]
+	})
+	if found[37] != "" {
+		t.Errorf("got %q", found[37])
+	}
+}
+
+func TestOnlyPeersThatAreNoLongerAskedAboutAreForgotten(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		var started, running atomic.Int32
+		links := &Links{ctx: ctx, links: map[string]*link{}, newProbe: func(string) (func(context.Context) sample, func()) {
+			started.Add(1)
+			running.Add(1)
+			return func(context.Context) sample { return good }, func() { running.Add(-1) }
+		}}
+		ask := func(after time.Duration, peers ...string) {
+			time.Sleep(after)
+			for _, peer := range peers {
+				if got := links.Weakness(ctx, peer, true); got != "" {
+					t.Errorf("%s: got %q", peer, got)
+				}
+			}
+			synctest.Wait()
+		}
+		ask(0, "a", "b")
+		if ask(time.Hour, "a", "b"); started.Load() != 2 {
+			t.Errorf("%d links were started, want the same two after an hour without an operator", started.Load())
+		}
+		for range 8 {
+			ask(10*time.Second, "a")
+		}
+		if running.Load() != 1 {
+			t.Errorf("%d links are measured, want one", running.Load())
+		}
+	})
+}
+
+func TestAProbeIsLargeAndKeepsItsConnectionForAWhile(t *testing.T) {
+	var padding atomic.Int64
+	server := httptest.NewTLSServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		padding.Store(int64(len(r.Header.Get("X-Padding"))))
+	}))
+	defer server.Close()
+	p := &prober{address: server.Listener.Addr().String(), config: func() (*tls.Config, error) {
+		return server.Client().Transport.(*http.Transport).TLSClientConfig, nil
+	}}
+	for i := range requestsPerConnection + 1 {
+		if s := p.probe(t.Context()); s.err != nil || (s.connect == atOnce) != (i%requestsPerConnection == 0) || padding.Load() != paddingBytes {
+			t.Fatalf("sample %d: %+v, with %d bytes", i, s, padding.Load())
+		}
+	}
+	server.CloseClientConnections()
+	if s := p.probe(t.Context()); s.err != nil {
+		t.Errorf("after the peer has closed the connection: %v", s.err)
+	}
+	server.Close()
+	if s := p.probe(t.Context()); !s.refused {
+		t.Errorf("after the peer has stopped: %+v", s)
+	}
+}
