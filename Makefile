@@ -91,10 +91,10 @@ test: ## Run the unit tests, the small worlds of the models, and one replacement
 	@hack/steps.sh test-unit test-replacement
 
 .PHONY: test-ci
-test-ci: ## Run what CI runs besides verify and test: all worlds, race detector, integration, more of the lab
-	@hack/steps.sh test-exhaustive test-model test-race test-integration test-lab-sources test-lab-failures test-oc
+test-ci: ## Run what CI runs besides verify and test: the enumeration, planted faults, race detector, integration, more of the lab
+	@hack/steps.sh test-exhaustive test-planted-faults test-race test-integration test-lab-sources test-lab-failures
 
-# The import rules read more than the test cache knows of. test-model sees that the model finds faults.
+# The import rules read more than the test cache knows of. test-planted-faults sees that the model finds faults.
 .PHONY: test-unit
 test-unit: ## Run the unit tests, the import rules and the small worlds of the models
 	$(GO_TEST) -skip '^TestFaultsAreFound$$' $$($(GO) list ./... | grep -v /test/architecture) | $(REPORT)
@@ -155,6 +155,10 @@ test-race: ## Run the unit tests of packages with goroutines or locks under the 
 	$(GO_BUILD) -v -race $$packages $(PROGRESS); \
 	$(GO_TEST) -race -short $$packages | $(REPORT)
 
+.PHONY: test-planted-faults
+test-planted-faults: ## See that the model finds each fault of earlier rules
+	$(GO_TEST) -run '^TestFaultsAreFound$$' ./test/model/... | $(REPORT)
+
 .PHONY: test-model
 test-model: ## Explore sequences of moves with the model checker, default size
 	ALL_WORLDS=1 WALKS=$(WALKS) WALK_SEED=$(WALK_SEED) GOMEMLIMIT=$(MODEL_MEMORY) \
@@ -175,7 +179,7 @@ test-fuzz: ## Run every fuzz target for FUZZTIME (default 60s) each
 	@GO=$(GO) FUZZTIME=$(FUZZTIME) hack/fuzz.sh
 
 .PHONY: test-all
-test-all: test test-ci test-minio test-power-cuts test-bit-flips test-remedies test-next-etcd test-fips test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
+test-all: test test-ci test-model test-oc test-minio test-power-cuts test-bit-flips test-remedies test-next-etcd test-fips test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
 
 .PHONY: mutate
 mutate: ## Break the code in small ways and see that a test notices
