@@ -125,7 +125,8 @@ func TestAFaultOfTheMemberIsFoundInTimeAndLastsAWindow(t *testing.T) {
 		onHost(t, sound, nil, func(h *host) {
 			h.expect("before", h.is(fine, 90*time.Second), "")
 			h.expect(name, h.is(test.change, test.within), test.during)
-			h.expect(name+", and is fine again", h.is(fine, 50*time.Second), test.then)
+			h.expect(name+", and is fine again", h.is(fine, 25*time.Second), test.then)
+			h.expect(name+", half a window later", h.is(fine, 25*time.Second), test.then.Lasting())
 			h.expect(name+", a window later", h.is(fine, 15*time.Second), "")
 		})
 	}
@@ -206,7 +207,7 @@ func TestAHostThatCrashesAgainAndAgainSitsOutTheWindow(t *testing.T) {
 		if stopped := m.CountCrashes(directory); orderly {
 			stopped()
 		}
-		onHost(t, sound, func(to *Member) { to.crashed = m.crashed }, func(h *host) { h.expect(what, h.is(fine, 50*time.Second), want) })
+		onHost(t, sound, func(to *Member) { to.crashed = m.crashed }, func(h *host) { h.expect(what, h.is(fine, 25*time.Second), want) })
 	}
 	start("the first start", false, "")
 	start("after a crash", false, "")

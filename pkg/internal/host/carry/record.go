@@ -20,7 +20,7 @@ const (
 	maxGap = 10 * time.Second
 )
 
-// causes are the weaknesses that last for a window, the most telling first.
+// causes are the weaknesses that outlast their samples, the most telling first.
 var causes = []facts.Weakness{
 	facts.WeakFullDisk, facts.WeakSlowDisk, facts.WeakSize, facts.WeakLoss, facts.WeakDelay, facts.WeakUnsteady, facts.WeakRecovering,
 }
@@ -101,7 +101,10 @@ func (r *record) blame(cause facts.Weakness, now time.Time) {
 	if r.until == nil {
 		r.until = map[facts.Weakness]time.Time{}
 	}
-	r.until[cause] = now.Add(facts.CarryWindow)
+	if r.until[cause] = now.Add(facts.CarryWindow); cause == facts.WeakRecovering {
+		// Most outages come alone. A second one within the window is WeakUnsteady.
+		r.until[cause] = now.Add(facts.CarryWindow / 2)
+	}
 }
 
 // forgive forgets the outages, which a restart of etcd explains. A cause that was found stays.

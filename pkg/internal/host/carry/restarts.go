@@ -17,12 +17,12 @@ const (
 	crashesExpire = 15 * time.Minute
 )
 
-// CountCrashes makes the member sit out a window if its host has crashed twice in a row. A new process would otherwise
+// CountCrashes makes the member sit out an outage if its host has crashed twice in a row. A new process would otherwise
 // take each of those starts for a planned one. Call stopped before an orderly exit.
 func (m *Member) CountCrashes(hostDirectory string) (stopped func()) {
 	path := filepath.Join(hostDirectory, startsFile)
 	if info, err := os.Stat(path); err == nil && time.Since(info.ModTime()) >= crashesExpire {
-		_ = os.Remove(path) // If it stays, the member sits out a window that it need not.
+		_ = os.Remove(path) // If it stays, the member sits out an outage that it need not.
 	} else if err == nil && info.Size() >= 2 {
 		m.mu.Lock()
 		m.crashed = true
@@ -39,7 +39,7 @@ func (m *Member) CountCrashes(hostDirectory string) (stopped func()) {
 	return func() { _ = os.Remove(path) }
 }
 
-// sitOutCrashes begins that window with the first good read. The caller holds m.mu.
+// sitOutCrashes begins that wait with the first good read. The caller holds m.mu.
 func (m *Member) sitOutCrashes(now time.Time) {
 	if m.crashed && !m.record.last.IsZero() {
 		m.crashed = false

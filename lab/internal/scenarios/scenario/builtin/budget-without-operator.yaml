@@ -1,5 +1,5 @@
 name: budget-without-operator
-about: No operator runs, and a voter loses its peers. Its guard uses up the budget by itself, and gives it back a minute after the voter has returned.
+about: No operator runs, and a voter loses its peers. Its guard uses up the budget by itself, and gives it back half a minute after the voter has returned.
 control-planes: 3
 operator-pod: true
 victims: [leader, cut, other]
@@ -25,8 +25,8 @@ steps:
 - uncordon: {node: $other}
 - heal-peers: {host: $cut}
 - wait: {until: healthyVoters == 3, within: 1m}
-- hold: {that: budget.disruptionsAllowed == 0, for: 40s}
-- wait: {until: budget.disruptionsAllowed == 1, within: 40s}
+- hold: {that: budget.disruptionsAllowed == 0, for: 20s}
+- wait: {until: budget.disruptionsAllowed == 1, within: 30s}
 - operator: {do: start}
 finally:
 - count(guards, .ready) == 3 and budget.disruptionsAllowed == 1
