@@ -101,9 +101,15 @@ func TestWhatIsOnlyPoorOrNotNeededBlocksNoRestart(t *testing.T) {
 			t.Errorf("%s: %s", name, no.Message())
 		}
 	}
-	s := world.New(world.Guard(world.C, func(g *facts.Guard) { g.Ready, g.Phase = false, facts.PodPending }))
-	if permit, _ := gate.AskNode(facts.NewView(&s), gate.Install, world.B.Node()); permit.Granted() {
-		t.Error("a restart counts on a Pending guard, which no budget holds")
+	for name, edit := range map[string]world.Edit{
+		"that is Pending":             world.Guard(world.C, func(g *facts.Guard) { g.Phase = facts.PodPending }),
+		"while another one has gone":  world.GuardGone(world.B),
+		"after the budget has opened": world.Status(world.B, func(s *facts.NodeStatus) { s.Target = world.Revision + 1 }),
+	} {
+		s := world.New(world.Guard(world.C, func(g *facts.Guard) { g.Ready = false }), edit)
+		if permit, _ := gate.AskNode(facts.NewView(&s), gate.Install, world.B.Node()); permit.Granted() {
+			t.Errorf("a restart counts on an unready guard %s", name)
+		}
 	}
 }
 

@@ -147,6 +147,9 @@ func (t *tally) survivors(w *world, j int) int {
 		if !w.hosts[i].role.votes() || !t.healthy[i] || t.node[i] == j || n == nil || n.node != nodeReady || n.cordoned || w.guardList != yes || !n.guard.running() {
 			continue
 		}
+		if !n.guard.ready() && (w.guardPods() < t.voters || w.hosts[j].revision.installs() && !w.budgetClosed()) {
+			continue
+		}
 		if m != nil && m.machine == deleting && (m.hook != facts.HookPresent || !m.hasNodeRef() || m.excluded) {
 			continue
 		}

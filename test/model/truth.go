@@ -219,7 +219,7 @@ func (w *world) settle(s *state) {
 			c.fresh = false
 		}
 		// A closed budget also holds a guard that runs and is not Ready.
-		held := c.guard == guardRunning && !c.cordoned() && s.observed && !s.enough
+		held := c.guard == guardRunning && s.observed && !s.enough
 		if c.member != voter || !c.node || (c.guardReady || held) && !c.guardDeleting {
 			c.granted, c.exposed = false, false
 		}

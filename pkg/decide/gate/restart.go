@@ -80,7 +80,10 @@ func (q *question) restartOfServingVoter() reason.Finding {
 		}
 		return q.withoutIfEnough(q.others(healthy))
 	}
-	staying, missing := q.others(q.staysUp)
+	// The API server judges a guard that is not Ready by its last count. That count allows no eviction only if the budget
+	// is closed, as it is when an install begins, and no guard has gone since.
+	unsure := len(q.Guards) < q.Voters || q.status().InFlight() && !q.BudgetClosed()
+	staying, missing := q.others(func(m *facts.HostedMember) bool { return q.staysUp(m) && (!unsure || q.Guarded(m.NodeName)) })
 	switch need := facts.Quorum(q.Voters); {
 	case len(staying) >= need:
 		return q.without(staying)
