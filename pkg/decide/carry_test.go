@@ -228,7 +228,7 @@ func TestAnOperatorWithoutEtcdClosesTheBudget(t *testing.T) {
 		"it is missing":     {func(w *world.World) { w.Budget = facts.Budget{Present: facts.False} }, guard.SetBudget},
 		"it is closed":      {func(w *world.World) { w.Budget.MinAvailable = 3 }, guard.KeepBudget},
 		"it cannot be read": {func(w *world.World) { w.Budget = facts.Budget{} }, guard.KeepBudget},
-		"another etcd runs": {func(w *world.World) { w.Topology, w.ExternalEtcd = facts.DualReplica, facts.True }, guard.KeepBudget},
+		"etcd is external":  {func(w *world.World) { w.Topology, w.ExternalEtcd = facts.DualReplica, facts.True }, guard.KeepBudget},
 	} {
 		d := decide.About(world.New(test.world, func(w *world.World) { w.MemberList, w.Members = facts.Unknown, nil })).Guard
 		if d.Budget != test.want || test.want == guard.SetBudget && d.MinAvailable != 3 {

@@ -71,6 +71,7 @@ func TestDecide(t *testing.T) {
 	}
 	rows := map[string]row{
 		"to the voter whose worst period is best": {nil, c, moves},
+		"not to a faster voter that is weak":      {edits{world.Member(c, func(m *facts.Member) { m.Weakness = facts.WeakUnsteady })}, b, moves},
 		"of equal voters to the first by name":    {edits{syncs(b, 2*ms, 2*ms)}, b, moves},
 		"among five":                              {edits{world.Desired(5), world.Voter(d, e), syncs(e, ms, ms)}, e, moves},
 		"at the floor":                            {edits{syncs(a, 25*ms, 25*ms)}, c, moves},
