@@ -74,7 +74,7 @@ func (c *Client) Close() { c.pool.close() }
 func (c *Client) MemberList(ctx context.Context, endpoints []string) (MemberList, error) {
 	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
 	defer cancel()
-	list, err := c.listAny(ctx, endpoints)
+	list, err := firstAnswer(ctx, c, oneEach(endpoints), listThrough)
 	if err != nil {
 		return MemberList{}, fmt.Errorf("list members: %w", err)
 	}
@@ -87,10 +87,6 @@ func (c *Client) MemberList(ctx context.Context, endpoints []string) (MemberList
 	}
 	c.pool.keep(wanted)
 	return list, nil
-}
-
-func (c *Client) listAny(ctx context.Context, endpoints []string) (MemberList, error) {
-	return firstAnswer(ctx, c, oneEach(endpoints), listThrough)
 }
 
 // oneEach takes each endpoint for the only client URL of a member.

@@ -157,6 +157,25 @@ func TestListingAgainAndWritingShareOneDeadline(t *testing.T) {
 	})
 }
 
+func TestLeadershipLeavesAMemberWhoseReadsTakeSeconds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		cluster := etcdclienttest.New(t, etcdclienttest.Options{})
+		client := etcdclient.New(etcdclient.Config{TLS: cluster.TLS(), Dial: func(urls []string, credentials func() (*tls.Config, error)) (etcdclient.Conn, error) {
+			conn, err := cluster.Dial(urls, credentials)
+			return slow{conn, 4 * time.Second}, err
+		}})
+		defer client.Close()
+		list := listOf(t, cluster, client)
+		leader := func() facts.MemberID { return probesOf(t, client, list)[list.AnsweredBy].Status.Leader }
+		from := leader()
+		to := facts.First(list.Members, func(m etcdclient.Member) bool { return m.ID != from }).ID
+		err := client.MoveLeader(t.Context(), etcdclient.Change{Endpoints: cluster.Endpoints(), Judged: list.Judged(), Through: from}, to)
+		if got := leader(); err != nil || got != to {
+			t.Errorf("got leader %s and error %v, want leader %s", got, err, to)
+		}
+	})
+}
+
 func TestAnEndpointThatPassedToAnotherMemberIsNoWitness(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		cluster := etcdclienttest.New(t, etcdclienttest.Options{Voters: 5})

@@ -53,9 +53,22 @@ func (c *Client) Remove(ctx context.Context, change Change, member facts.MemberI
 
 // MoveLeader moves leadership from change.Through, which must have it, to another voter (rule R6.7). Errors, besides
 // those of all changes: ErrNotLeader, ErrBadTransferee.
+//
+// It compares the leader's own list. A linearizable one waits for up to four of the leader's WAL syncs, so leadership
+// could never leave a very slow disk. Raft ignores the transfer if that member no longer leads.
 func (c *Client) MoveLeader(ctx context.Context, change Change, to facts.MemberID) error {
 	what := fmt.Sprintf("move leadership from %s to %s", change.Through, to)
-	return c.change(ctx, what, change, to, func(ctx context.Context, conn Conn) error { return conn.MoveLeader(ctx, to) })
+	move := func(ctx context.Context, conn Conn) error { return conn.MoveLeader(ctx, to) }
+	return c.changeAfter(ctx, what, change, to, change.ownListIfJudged, move)
+}
+
+// ownListIfJudged spares the linearizable read if the member has the set that was judged. Any other list of its own
+// may merely be behind.
+func (change *Change) ownListIfJudged(ctx context.Context, conn Conn) (MemberList, error) {
+	if list, err := conn.OwnList(ctx); err != nil || change.permits(&list) == nil {
+		return list, err
+	}
+	return listThrough(ctx, conn)
 }
 
 // Defragment has change.Through write its database anew, which takes as long as ctx allows: the member answers nothing meanwhile.
@@ -73,12 +86,18 @@ func (c *Client) Defragment(ctx context.Context, change Change) error {
 	})
 }
 
-// change keeps invariant I6, and of rule R6 that a change is not asked of its subject. The list comes from any endpoint
-// first, since that is where the address of change.Through is, and then once more through change.Through: it must be
-// the member it is taken for, be able to serve, and see the set that was judged; and the change follows on the same
-// connection.
+// change is changeAfter with linearizable lists.
 func (c *Client) change(ctx context.Context, what string, change Change, subject facts.MemberID,
-	write func(context.Context, Conn) error) (err error) {
+	write func(context.Context, Conn) error) error {
+	return c.changeAfter(ctx, what, change, subject, listThrough, write)
+}
+
+// changeAfter keeps invariant I6, and of rule R6 that a change is not asked of its subject. The list comes from any endpoint
+// first, since that is where the address of change.Through is, and then once more through change.Through: it must be
+// the member it is taken for, and see the set that was judged; and the change follows on the same
+// connection.
+func (c *Client) changeAfter(ctx context.Context, what string, change Change, subject facts.MemberID,
+	listAgain func(context.Context, Conn) (MemberList, error), write func(context.Context, Conn) error) (err error) {
 	defer func() {
 		if err != nil {
 			err = fmt.Errorf("%s: %w", what, err)
@@ -89,7 +108,7 @@ func (c *Client) change(ctx context.Context, what string, change Change, subject
 	}
 	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
 	defer cancel()
-	list, err := c.listAny(ctx, change.Endpoints)
+	list, err := firstAnswer(ctx, c, oneEach(change.Endpoints), listAgain)
 	if err != nil {
 		return fmt.Errorf("list members again: %w", err)
 	}
@@ -106,7 +125,7 @@ func (c *Client) change(ctx context.Context, what string, change Change, subject
 	defer c.leave()
 	sent := false
 	err = c.call(ctx, through.ClientURLs, func(ctx context.Context, conn Conn) error {
-		list, err := conn.List(ctx)
+		list, err := listAgain(ctx, conn)
 		header := Header{ClusterID: list.ClusterID, Member: list.AnsweredBy}
 		if err := expect(Header{ClusterID: change.Judged.ClusterID, Member: change.Through}, header, err); err != nil {
 			return err
