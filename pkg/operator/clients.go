@@ -62,7 +62,7 @@ func newClients(cc *controllercmd.ControllerContext) (clients, error) {
 	c.operator, errs[2] = operatorclientset.NewForConfig(json)
 	c.machine, errs[3] = machineclient.NewForConfig(json)
 	c.etcd, c.etcdInformers, errs[4] = genericoperatorclient.NewStaticPodOperatorClient(
-		cc.Clock, cc.KubeConfig, operatorv1.GroupVersion.WithResource("etcds"), operatorv1.GroupVersion.WithKind("Etcd"),
+		cc.Clock, json, operatorv1.GroupVersion.WithResource("etcds"), operatorv1.GroupVersion.WithKind("Etcd"),
 		ownedSpec, ownedStatus)
 	c.dynamic, errs[5] = dynamic.NewForConfig(json)
 	if err := errors.Join(errs[:]...); err != nil {

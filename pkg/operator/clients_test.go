@@ -2,12 +2,18 @@ package operator
 
 import (
 	"errors"
+	"net/http"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
+	"github.com/openshift/library-go/pkg/controller/controllercmd"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/cache"
+	"k8s.io/utils/clock"
 )
 
 // converting is a client of the etcd resource that counts its conversions.
@@ -52,4 +58,31 @@ func TestEachVersionOfTheEtcdResourceIsConvertedOnce(t *testing.T) {
 	if _, _, _, err := client.GetOperatorState(); err == nil {
 		t.Error("a resource that is gone is still returned")
 	}
+}
+
+// refusingAPI counts the requests that leave a client.
+type refusingAPI struct{ requests int }
+
+func (a *refusingAPI) RoundTrip(*http.Request) (*http.Response, error) {
+	a.requests++
+	return &http.Response{StatusCode: http.StatusForbidden, Body: http.NoBody}, nil
+}
+
+// Every write of every controller reads the etcd resource first.
+func TestABurstOfReadsOfTheEtcdResourceIsNotThrottled(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		api := &refusingAPI{}
+		config := &rest.Config{Host: "http://api.invalid", Transport: api}
+		c, err := newClients(&controllercmd.ControllerContext{KubeConfig: config, ProtoKubeConfig: config, Clock: clock.RealClock{}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		began := time.Now()
+		for range burst {
+			_, _, _, _ = c.etcd.GetOperatorStateWithQuorum(t.Context())
+		}
+		if waited := time.Since(began); api.requests != burst || waited > 0 {
+			t.Errorf("%d of %d requests were sent, after %s of virtual time", api.requests, burst, waited)
+		}
+	})
 }

@@ -135,9 +135,12 @@ func movedAway(pod *corev1.Pod, host string) bool {
 	})
 }
 
+// podTemplate is parsed once: every Snapshot compares each guard with it.
+var podTemplate = sync.OnceValue(func() *corev1.Pod { return bindata.MustDecode[corev1.Pod]("etcd/guard-pod.yaml") })
+
 // pod returns the guard of a node, which is probed at an address.
 func (g *Guards) pod(node facts.NodeName, address string) *corev1.Pod {
-	pod := bindata.MustDecode[corev1.Pod]("etcd/guard-pod.yaml")
+	pod := podTemplate().DeepCopy()
 	pod.Name = guard.PodName(node)
 	pod.Spec.NodeName = string(node)
 	pod.Spec.Hostname = guard.HostName(node)
