@@ -29,7 +29,8 @@ const (
 	event            = "MachineDeletionHook"
 
 	// timeout bounds reading, judging and writing one Machine, all attempts together, so that none holds up the others.
-	timeout = 5 * time.Second
+	// That is four requests in a row, each of which takes seconds beside a half-broken member.
+	timeout = 15 * time.Second
 )
 
 // attempts is how often a Machine that others keep changing is read and judged (rule R4.5): at once and after 0.1 and 0.4 s.
@@ -92,7 +93,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, decided hook.Ve
 	if decided.Action == hook.RemoveHook {
 		confirm = c.Confirm
 	}
-	return retry.OnError(attempts, outdated, func() error {
+	return retryWhileOutdated(func() error {
 		now, err := confirm(ctx, p)
 		if err != nil {
 			return err
@@ -125,6 +126,15 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, decided hook.Ve
 		c.eventOn(machine, eventType, decided.Message())
 		return nil
 	})
+}
+
+// retryWhileOutdated returns the error of the last attempt. retry.OnError itself would report a timeout as success.
+func retryWhileOutdated(attempt func() error) (err error) {
+	_ = retry.OnError(attempts, outdated, func() error {
+		err = attempt()
+		return err
+	})
+	return err
 }
 
 // outdated reports whether the API server refused a write because the Machine is not the one that was read: 404, 409, and

@@ -1,6 +1,7 @@
 package hook
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"slices"
@@ -240,6 +241,16 @@ func TestAWriteThatFailsAgainAndAgainIsTriedAtTheUsualPace(t *testing.T) {
 				t.Errorf("%d passes were asked for, want 1", got)
 			}
 		})
+	}
+}
+
+func TestAWriteThatTimesOutIsReported(t *testing.T) {
+	x := newBench(t, operatorv1.Managed)
+	x.live(stripped(a))
+	x.refuse("machine-a", context.DeadlineExceeded)
+	x.pass(stripped(a))
+	if got := x.condition("Degraded"); !strings.Contains(got.Message, "deadline exceeded") {
+		t.Errorf("got %+v", got)
 	}
 }
 
