@@ -38,6 +38,8 @@ type Gateway struct {
 	mu       sync.Mutex
 	backends map[string]*backend
 	next     int
+	// endpoints has the member behind each listener of ServeEndpoint.
+	endpoints map[net.Listener]string
 	// moved says where the host of an address has gone.
 	moved map[string]string
 }
@@ -62,10 +64,11 @@ func New(config *tls.Config) *Gateway {
 		config.ServerName = "127.0.0.1"
 	}
 	g := &Gateway{
-		port:     members.ClientPort,
-		moved:    map[string]string{},
-		client:   &http.Client{Transport: &http.Transport{TLSClientConfig: config}, Timeout: checkTimeout},
-		backends: map[string]*backend{},
+		port:      members.ClientPort,
+		endpoints: map[net.Listener]string{},
+		moved:     map[string]string{},
+		client:    &http.Client{Transport: &http.Transport{TLSClientConfig: config}, Timeout: checkTimeout},
+		backends:  map[string]*backend{},
 	}
 	g.check = g.checkMember
 	return g
@@ -221,6 +224,39 @@ func (b *backend) cut() {
 
 // Serve forwards what listener accepts until ctx ends or listener fails.
 func (g *Gateway) Serve(ctx context.Context, listener net.Listener) error {
+	return g.serve(ctx, listener, g.pick)
+}
+
+// ServeEndpoint is Serve for one of the API server's etcd endpoints. Each leads to a member of its own while there are
+// enough, so that gRPC spreads the requests of every resource as in a real cluster.
+func (g *Gateway) ServeEndpoint(ctx context.Context, listener net.Listener) error {
+	return g.serve(ctx, listener, func() *backend { return g.memberBehind(listener) })
+}
+
+// memberBehind keeps an endpoint's member unless that is not ready, or another one has fewer endpoints.
+func (g *Gateway) memberBehind(endpoint net.Listener) *backend {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	others := map[string]int{}
+	for other, address := range g.endpoints {
+		if other != endpoint {
+			others[address]++
+		}
+	}
+	ready, best := g.ready(), g.endpoints[endpoint]
+	if !slices.Contains(ready, best) {
+		best = ""
+	}
+	for _, address := range ready {
+		if best == "" || others[address] < others[best] {
+			best = address
+		}
+	}
+	g.endpoints[endpoint] = best
+	return g.backends[best]
+}
+
+func (g *Gateway) serve(ctx context.Context, listener net.Listener, pick func() *backend) error {
 	defer context.AfterFunc(ctx, func() { listener.Close() })()
 	for {
 		connection, err := listener.Accept()
@@ -230,13 +266,12 @@ func (g *Gateway) Serve(ctx context.Context, listener net.Listener) error {
 		if err != nil {
 			return fmt.Errorf("accept a connection: %w", err)
 		}
-		go g.forward(ctx, connection)
+		go g.forward(ctx, connection, pick())
 	}
 }
 
-func (g *Gateway) forward(ctx context.Context, client net.Conn) {
+func (g *Gateway) forward(ctx context.Context, client net.Conn, b *backend) {
 	defer client.Close()
-	b := g.pick()
 	if b == nil {
 		return
 	}

@@ -145,6 +145,31 @@ func TestGatewayFollowsMembersAndTheirReadiness(t *testing.T) {
 	}
 }
 
+func TestEachEndpointLeadsToAMemberOfItsOwn(t *testing.T) {
+	a, b := newFakeMember(t, "127.0.99.3"), newFakeMember(t, "127.0.99.4")
+	g := New(&tls.Config{InsecureSkipVerify: true})
+	if err := g.Set(t.Context(), []string{a.address, b.address}); err != nil {
+		t.Fatal(err)
+	}
+	first, second := listen(t, "127.0.99.9:0"), listen(t, "127.0.99.9:0")
+	go func() { _ = g.ServeEndpoint(t.Context(), first) }()
+	go func() { _ = g.ServeEndpoint(t.Context(), second) }()
+	expect := func(ready int, want ...string) {
+		t.Helper()
+		eventually(t, "the members are checked", func() bool { return len(g.Ready()) == ready })
+		for i, front := range []net.Listener{first, first, second, second} {
+			if got, _ := reach(front.Addr().String()); got != want[i/2] {
+				t.Errorf("connection %d went to %q, want %s", i, got, want[i/2])
+			}
+		}
+	}
+	expect(2, a.address, b.address)
+	a.ready.Store(false)
+	expect(1, b.address, b.address)
+	a.ready.Store(true)
+	expect(2, a.address, b.address)
+}
+
 func TestGatewayWithoutReadyMembersRefuses(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()

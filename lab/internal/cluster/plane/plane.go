@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -51,9 +52,9 @@ var families = map[Family]struct {
 	IPv6: {netip.MustParsePrefix("fd00:199::1/64"), apiserver.ServiceNetwork6},
 }
 
-// gatewayAddress is where the API server finds etcd; members' certificates are
+// gatewayAddresses are where the API server finds etcd; members' certificates are
 // good for it.
-const gatewayAddress = "127.0.0.1:2379"
+var gatewayAddresses = []string{"127.0.0.1:2379", "127.0.0.1:2378", "127.0.0.1:2377"}
 
 // Addresses of an etcd that the API server has to itself.
 const (
@@ -153,7 +154,7 @@ type Plane struct {
 	installer   *payload.Installer
 	audit       apiserver.Audit
 	failed      chan error
-	// apiWay leads clients to the API server, which has its data at the URL apiEtcd.
+	// apiWay leads clients to the API server, which has its data at the URLs apiEtcd.
 	apiWay  *way
 	apiEtcd string
 	// apiRevisions are those of the API servers, from 1 on. apiSeen is what the next one may be made from.
@@ -471,22 +472,24 @@ func (p *Plane) wait(ctx context.Context, ask func(context.Context) (bool, strin
 	}
 }
 
-// provideEtcd returns the URL of what the API server keeps its data in: the
+// provideEtcd returns the URLs of what the API server keeps its data in: the
 // gateway to the managed cluster, or an etcd of its own.
 func (p *Plane) provideEtcd(ctx context.Context) (string, error) {
 	if p.options.PrivateEtcd {
 		return "https://" + privateAddress, p.startPrivateEtcd()
 	}
-	listener, err := net.Listen("tcp", gatewayAddress)
-	if err != nil {
-		return "", fmt.Errorf("listen for the API server: %w", err)
-	}
-	go func() {
-		if err := p.gateway.Serve(ctx, listener); err != nil {
-			p.fail(fmt.Errorf("etcd gateway: %w", err))
+	for _, address := range gatewayAddresses {
+		listener, err := net.Listen("tcp", address)
+		if err != nil {
+			return "", fmt.Errorf("listen for the API server: %w", err)
 		}
-	}()
-	return "https://" + gatewayAddress, nil
+		go func() {
+			if err := p.gateway.ServeEndpoint(ctx, listener); err != nil {
+				p.fail(fmt.Errorf("etcd gateway: %w", err))
+			}
+		}()
+	}
+	return "https://" + strings.Join(gatewayAddresses, ",https://"), nil
 }
 
 func (p *Plane) startPrivateEtcd() error {
