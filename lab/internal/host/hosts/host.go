@@ -220,7 +220,8 @@ func (h *Host) terminate() error {
 		}
 	}
 	if h.process != nil {
-		failures = append(failures, h.process.Signal(unix.SIGKILL))
+		// An etcd that strace holds in a sync does not exit, even when it is killed.
+		failures = append(failures, h.stopTracer(), h.process.Signal(unix.SIGKILL))
 		<-h.process.Done()
 	}
 	if h.cable != nil {
