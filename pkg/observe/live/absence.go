@@ -6,6 +6,7 @@ import (
 	"net/netip"
 	"slices"
 	"strconv"
+	"sync"
 	"time"
 
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
@@ -71,19 +72,37 @@ func (l *observation) readAPIServerPods(ctx context.Context) {
 	if !slices.ContainsFunc(l.Objects.ControlPlaneMachines(), func(m machinev1beta1.Machine) bool { return m.DeletionTimestamp != nil }) {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
-	defer cancel()
-	all := observe.Listed[corev1.Pod](nil)
-	for _, namespace := range aggregated.Namespaces {
-		pods, err := l.Kubernetes.CoreV1().Pods(namespace).List(ctx, byLabel(aggregated.Selector))
-		if err != nil {
-			l.report(fmt.Errorf("list the pods of the API server in %s: %w", namespace, err))
-			all.Complete = facts.Unknown
-			continue
-		}
-		all.Items = append(all.Items, pods.Items...)
+	if l.awaitAPIServerPods == nil {
+		l.askAPIServerPods(ctx)
 	}
-	l.Objects.APIServerPods = &all
+	l.awaitAPIServerPods()
+}
+
+// askAPIServerPods begins all those lists at once. On poor disks each request takes a second, of the 15 for which a pass
+// may be acted on.
+func (l *observation) askAPIServerPods(ctx context.Context) {
+	var asking sync.WaitGroup
+	lists, errs := make([]*corev1.PodList, len(aggregated.Namespaces)), make([]error, len(aggregated.Namespaces))
+	for i, namespace := range aggregated.Namespaces {
+		asking.Go(func() {
+			ctx, cancel := context.WithTimeout(ctx, askTimeout)
+			defer cancel()
+			lists[i], errs[i] = l.Kubernetes.CoreV1().Pods(namespace).List(ctx, byLabel(aggregated.Selector))
+		})
+	}
+	l.awaitAPIServerPods = func() {
+		asking.Wait()
+		all := observe.Listed[corev1.Pod](nil)
+		for i, namespace := range aggregated.Namespaces {
+			if errs[i] != nil {
+				l.report(fmt.Errorf("list the pods of the API server in %s: %w", namespace, errs[i]))
+				all.Complete = facts.Unknown
+				continue
+			}
+			all.Items = append(all.Items, lists[i].Items...)
+		}
+		l.Objects.APIServerPods = &all
+	}
 }
 
 // readAPIServerConfig reads the cache of openshift-apiserver's configuration. The roles of the last release do not allow

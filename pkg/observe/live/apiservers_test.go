@@ -61,6 +61,22 @@ func TestThePodsOfAPIServersAreReadWhileAMachineIsDeleting(t *testing.T) {
 	})
 }
 
+// Each request that waits for another takes a second on poor disks.
+func TestASecondDecisionAsksForEverythingAtOnce(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.start()
+		w.deleteAMachine()
+		seen := w.observe()
+		w.fail("list pods", hang)
+		w.fail("get configmaps", hang)
+		began := time.Now()
+		w.observer.Reread(t.Context(), seen.Etcd, &seen.Snapshot)
+		if took := time.Since(began); took != 3*time.Second {
+			t.Errorf("it took %s of virtual time, want one timeout", took)
+		}
+	})
+}
+
 func TestAMissingRoleForOpenShiftAPIServerIsAFaultOnlyOnceItMatters(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		const what = "ConfigMap config in openshift-apiserver"

@@ -25,12 +25,14 @@ type observation struct {
 	configs map[string]*corev1.ConfigMap
 	// reread holds what was read anew, by cache; nil when caches are read.
 	reread map[anyCache]*reading
+	// awaitAPIServerPods adds those pods to the observation; nil until they were asked for.
+	awaitAPIServerPods func()
 }
 
 // Observe reads the cluster once. It takes as long as etcd's slowest member and the live reads do, each of which has a
 // deadline of its own; whatever cannot be read by then, or before ctx ends, is unknown and among the Faults.
 func (o *Observer) Observe(ctx context.Context) observe.Observation {
-	l := observation{Observer: o, began: o.Clock.Now(), configs: o.configs}
+	l := observation{Observer: o, began: o.Clock.Now(), configs: *o.configs.Load()}
 	// The caches are read after etcd, which may take seconds, so that they are the newer part.
 	hosts := o.askHosts(ctx)
 	l.readEtcd(ctx)
@@ -38,7 +40,7 @@ func (o *Observer) Observe(ctx context.Context) observe.Observation {
 	l.readVotes(ctx)
 	l.readCaches()
 	l.readBeyondCaches(ctx)
-	o.configs = l.configs
+	o.configs.Store(new(l.configs))
 	seen, problems := observe.Snapshot(l.pass(), o.Memory)
 	l.Snapshot = seen
 	l.report(problems...)

@@ -54,7 +54,7 @@ type Observer struct {
 	attendance *attendance
 	lastLinks  atomic.Pointer[lastLinks]
 	// configs are the ConfigMaps config-<revision> that API servers run; they never change.
-	configs  map[string]*corev1.ConfigMap
+	configs  atomic.Pointer[map[string]*corev1.ConfigMap]
 	onChange func()
 	// votes is Etcd.Votes of the last observation that had a member list.
 	votes map[facts.MemberID]facts.Fact
@@ -66,6 +66,7 @@ func New(config Config) *Observer {
 		config.Memory = observe.NewMemory(config.Clock.Now)
 	}
 	o := &Observer{Config: config, onChange: func() {}}
+	o.configs.Store(new(map[string]*corev1.ConfigMap))
 	o.caches, o.attendance = o.newCaches(), newAttendance(o)
 	return o
 }

@@ -20,8 +20,7 @@ import (
 // 15 s.
 const rereadTimeout = 10 * time.Second
 
-// askTimeout bounds the lists that are read for it: one that hangs leaves time for the rest, and for the write, for which a
-// controller may have 5 s in all.
+// askTimeout bounds the lists that are read for it: one that hangs leaves time for the rest, and for the write.
 const askTimeout = 3 * time.Second
 
 // steadyFor is how long a live list of a steady kind vouches for its watch. A pass may be older when it is acted on.
@@ -42,8 +41,11 @@ type reading struct {
 func (o *Observer) Reread(ctx context.Context, etcd observe.Etcd, judged *facts.Snapshot) observe.Observation {
 	ctx, cancel := context.WithTimeout(ctx, rereadTimeout)
 	defer cancel()
-	l := observation{Observer: o, began: judged.ObservedAt, reread: o.askAll(ctx)}
-	l.Etcd = etcd
+	l := observation{Observer: o, began: judged.ObservedAt, configs: *o.configs.Load()}
+	if slices.ContainsFunc(judged.Machines, func(m facts.Machine) bool { return m.Deleting }) {
+		l.askAPIServerPods(ctx)
+	}
+	l.Etcd, l.reread = etcd, o.askAll(ctx)
 	l.readCaches()
 	l.readBeyondCaches(ctx)
 	seen, _ := observe.Snapshot(l.pass(), observe.ElapsedMemory())

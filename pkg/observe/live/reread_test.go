@@ -101,7 +101,7 @@ func TestWhatCannotBeReadAnewIsUnknownAndSaidSo(t *testing.T) {
 	})
 }
 
-// Whoever takes a hook away has 5 s for everything, and nothing but etcd's members may hold that back (rule R4.4).
+// Whoever takes a hook away has seconds for everything, and nothing but etcd's members may hold that back (rule R4.4).
 func TestAKindThatHangsLeavesTimeForTheRest(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.start()

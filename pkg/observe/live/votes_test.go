@@ -32,7 +32,7 @@ func TestHostsSayWhichListedVoterHasAVote(t *testing.T) {
 	}{
 		"a voter":                          {hosts: [3]answer{voter, voter, voter}},
 		"a learner":                        {hosts: [3]answer{learner, learner, learner}, falseVoter: true},
-		"one host is enough":               {hosts: [3]answer{old, fails, learner}, falseVoter: true},
+		"one host is enough":               {hosts: [3]answer{learner, old, fails}, falseVoter: true},
 		"a promotion that 3.6.5 rejected":  {hosts: [3]answer{{wal.PromotedAfterUpdate, current, nil}, fails, fails}, falseVoter: true},
 		"two hosts lack the promotion":     {hosts: [3]answer{behind, behind, voter}},
 		"all hosts may lack the promotion": {hosts: [3]answer{behind, behind, behind}, unconfirmed: true, askedAgain: true},
