@@ -142,6 +142,12 @@ func TestAFirewallThatRejectsNowAndThenIsNoRestart(t *testing.T) {
 	if again := slices.Index(found[43:], ""); found[35] != "" || again >= 0 {
 		t.Errorf("got %q after the first time, and it carries again %d s after the second", found[35], again)
 	}
+	found = measure(t, 300, func(at time.Duration) sample {
+		return []sample{good, good, good, good, good, refused}[at/(9*time.Second)%6]
+	})
+	if again := slices.Index(found[105:], ""); again >= 0 {
+		t.Errorf("with 45 s between the times, it carries again %d s after the second", again)
+	}
 }
 
 func TestAMemberThatJoinsAgainAtItsAddressDoesNotSitOutTheWindow(t *testing.T) {

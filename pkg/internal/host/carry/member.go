@@ -16,7 +16,10 @@ const (
 	readInterval = time.Second
 	// readTimeout is two election timeouts. A read passes the Raft loops of this member and of the leader twice each, and
 	// waits for a WAL sync every time.
-	readTimeout  = 2 * time.Second
+	readTimeout = 2 * time.Second
+	// syncsPerRead is how many syncs a read may wait for besides, in up to another readTimeout. It waits for the entries
+	// before it to be applied, and each deletion among them commits the database, with two syncs.
+	syncsPerRead = 20
 	diskInterval = 5 * time.Second
 	// slowPeriods is how many of those intervals must have slow syncs. One stall is not a slow disk.
 	slowPeriods = 2
@@ -53,6 +56,7 @@ type Member struct {
 	// The rest belongs to Run.
 	identity         [2]uint64
 	syncs            Syncs
+	metricsBlocked   bool
 	diskRead, synced time.Time
 	meanSync         time.Duration
 	free             int64
@@ -64,7 +68,7 @@ func (m *Member) Weakness() facts.Weakness {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	weakness := m.record.weakness(time.Now())
-	if m.hung && weakness != facts.WeakFullDisk {
+	if m.hung && !weakness.OfDisk() {
 		return facts.WeakHungDisk
 	}
 	return weakness
@@ -90,7 +94,7 @@ func (m *Member) Run(ctx context.Context) {
 // sample returns the time until the next one.
 func (m *Member) sample(ctx context.Context) (pause time.Duration) {
 	began := time.Now()
-	limited, cancel := context.WithTimeout(ctx, readTimeout)
+	limited, cancel := context.WithTimeout(ctx, readTimeout+min(syncsPerRead*m.meanSync, readTimeout))
 	err := m.Etcd.Read(limited)
 	cancel()
 	took := time.Since(began)
@@ -154,7 +158,9 @@ func (m *Member) sampleDisk(ctx context.Context) {
 	if m.diskRead, m.free = now, free; noFree == nil && free < facts.MinFreeBytes {
 		m.record.blame(facts.WeakFullDisk, now)
 	}
-	if m.syncs.HasLeader = false; noSyncs != nil {
+	wasBlocked := m.metricsBlocked
+	if m.metricsBlocked = errors.Is(noSyncs, errMetricsBlocked); noSyncs != nil {
+		m.syncs.HasLeader = m.syncs.HasLeader && m.metricsBlocked
 		return
 	}
 	if m.syncs = syncs; syncs.Count < before.Count {
@@ -172,8 +178,8 @@ func (m *Member) sampleDisk(ctx context.Context) {
 	m.synced, m.meanSync = now, syncs.MeanSince(before)
 	switch {
 	case m.meanSync < facts.TooSlowSync:
-	case m.record.streak < proofSamples:
-		// A learner would get its vote before the next period.
+	case wasBlocked, m.record.streak < proofSamples:
+		// This mean is of several periods already, or a learner would get its vote before the next one.
 		m.record.blame(facts.WeakSlowDisk, now)
 	default:
 		m.record.strike(facts.WeakSlowDisk, now, slowPeriods)

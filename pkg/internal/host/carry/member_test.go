@@ -30,6 +30,7 @@ type etcdState struct {
 	readTime, perSync time.Duration
 	stopped, cutOff   bool
 	hung, defragments bool
+	metricsError      error
 	free              int64
 }
 
@@ -77,6 +78,9 @@ func (h *host) readSyncs(context.Context) (Syncs, error) {
 	if h.state.stopped {
 		return Syncs{}, errors.New("refused")
 	}
+	if h.state.metricsError != nil {
+		return Syncs{}, h.state.metricsError
+	}
 	h.syncs.Defragmenting = h.state.defragments
 	if h.syncs.HasLeader = !h.state.cutOff; !h.state.cutOff && !h.state.hung {
 		h.syncs.Count, h.syncs.Seconds = h.syncs.Count+4, h.syncs.Seconds+4*h.state.perSync.Seconds()
@@ -119,8 +123,14 @@ func TestAFaultOfTheMemberIsFoundInTimeAndLastsAWindow(t *testing.T) {
 		"it has lost its peers": {cutOff, 7 * time.Second, facts.WeakSilent, facts.WeakRecovering},
 		"it has crashed":        {stopped, 7 * time.Second, facts.WeakSilent, facts.WeakRecovering},
 		"its disk hangs":        {func(s *etcdState) { s.hung = true }, 25 * time.Second, facts.WeakHungDisk, facts.WeakRecovering},
-		"its disk is slow":      {func(s *etcdState) { s.perSync = 501 * time.Millisecond }, 12 * time.Second, facts.WeakSlowDisk, facts.WeakSlowDisk},
-		"its disk is full":      {func(s *etcdState) { s.free = facts.MinFreeBytes - 1 }, 6 * time.Second, facts.WeakFullDisk, facts.WeakFullDisk},
+		"it hangs in a commit": {
+			func(s *etcdState) { s.hung, s.metricsError = true, errMetricsBlocked }, 25 * time.Second, facts.WeakHungDisk, facts.WeakRecovering,
+		},
+		"its process is frozen": {
+			func(s *etcdState) { s.hung, s.metricsError = true, context.DeadlineExceeded }, 25 * time.Second, facts.WeakSilent, facts.WeakRecovering,
+		},
+		"its disk is slow": {func(s *etcdState) { s.perSync = 501 * time.Millisecond }, 12 * time.Second, facts.WeakSlowDisk, facts.WeakSlowDisk},
+		"its disk is full": {func(s *etcdState) { s.free = facts.MinFreeBytes - 1 }, 6 * time.Second, facts.WeakFullDisk, facts.WeakFullDisk},
 	} {
 		onHost(t, sound, nil, func(h *host) {
 			h.expect("before", h.is(fine, 90*time.Second), "")
@@ -130,6 +140,16 @@ func TestAFaultOfTheMemberIsFoundInTimeAndLastsAWindow(t *testing.T) {
 			h.expect(name+", a window later", h.is(fine, 15*time.Second), "")
 		})
 	}
+}
+
+func TestADiskThatBlocksMostReadingsOfTheMetricsIsNamedSteadily(t *testing.T) {
+	blocked := func(s *etcdState) { s.hung, s.metricsError = true, errMetricsBlocked }
+	onHost(t, sound, nil, func(h *host) {
+		h.is(fine, time.Minute)
+		h.is(blocked, 10*time.Second)
+		h.expect("after one reading", h.is(func(s *etcdState) { s.perSync = time.Second }, 6*time.Second), facts.WeakSlowDisk)
+		h.expect("until the next one", h.is(blocked, 30*time.Second), facts.WeakSlowDisk)
+	})
 }
 
 func TestAPoorMemberCarries(t *testing.T) {
@@ -145,6 +165,22 @@ func TestAPoorMemberCarries(t *testing.T) {
 			h.expect("afterwards", h.is(fine, 55*time.Second), "")
 		}
 	})
+}
+
+func TestReadsMayTakeLongerOnAPoorDisk(t *testing.T) {
+	for _, test := range []struct {
+		perSync, readTime time.Duration
+		want              facts.Weakness
+	}{
+		{time.Millisecond, 2100 * time.Millisecond, facts.WeakSilent},
+		{100 * time.Millisecond, 3900 * time.Millisecond, ""},
+		{400 * time.Millisecond, 4100 * time.Millisecond, facts.WeakSilent},
+	} {
+		onHost(t, sound, nil, func(h *host) {
+			h.is(func(s *etcdState) { s.perSync = test.perSync }, time.Minute+time.Second/3)
+			h.expect(test.perSync.String(), h.is(func(s *etcdState) { s.perSync, s.readTime = test.perSync, test.readTime }, 10*time.Second), test.want)
+		})
+	}
 }
 
 func TestAMemberWithoutALeaderDoesNotBlameItsDisk(t *testing.T) {
@@ -207,7 +243,7 @@ func TestAHostThatCrashesAgainAndAgainSitsOutTheWindow(t *testing.T) {
 		if stopped := m.CountCrashes(directory); orderly {
 			stopped()
 		}
-		onHost(t, sound, func(to *Member) { to.crashed = m.crashed }, func(h *host) { h.expect(what, h.is(fine, 25*time.Second), want) })
+		onHost(t, sound, func(to *Member) { to.crashed = m.crashed }, func(h *host) { h.expect(what, h.is(fine, 55*time.Second), want) })
 	}
 	start("the first start", false, "")
 	start("after a crash", false, "")

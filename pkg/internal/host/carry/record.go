@@ -69,7 +69,8 @@ func (r *record) add(now time.Time, good bool, span time.Duration) {
 		lost, longest = lost+inWindow, max(longest, inWindow)
 	}
 	if lost >= tolerance {
-		r.blame(facts.WeakRecovering, now)
+		// Most outages come alone. A second one within the window is WeakUnsteady.
+		r.blameUntil(facts.WeakRecovering, now.Add(facts.CarryWindow/2))
 		if lost-longest >= tolerance/2 {
 			r.blame(facts.WeakUnsteady, now)
 		}
@@ -98,12 +99,15 @@ func (r *record) strike(cause facts.Weakness, now time.Time, limit int) {
 }
 
 func (r *record) blame(cause facts.Weakness, now time.Time) {
+	r.blameUntil(cause, now.Add(facts.CarryWindow))
+}
+
+func (r *record) blameUntil(cause facts.Weakness, end time.Time) {
 	if r.until == nil {
 		r.until = map[facts.Weakness]time.Time{}
 	}
-	if r.until[cause] = now.Add(facts.CarryWindow); cause == facts.WeakRecovering {
-		// Most outages come alone. A second one within the window is WeakUnsteady.
-		r.until[cause] = now.Add(facts.CarryWindow / 2)
+	if end.After(r.until[cause]) {
+		r.until[cause] = end
 	}
 }
 

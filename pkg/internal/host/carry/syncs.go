@@ -22,6 +22,9 @@ const (
 	defragMetric = "etcd_disk_defrag_inflight"
 )
 
+// errMetricsBlocked: the metrics need a lock that etcd holds while it commits a deletion to the disk.
+var errMetricsBlocked = errors.New("etcd runs, but its metrics time out")
+
 // Syncs are etcd's WAL syncs since its start.
 type Syncs struct {
 	Count   uint64
@@ -40,7 +43,14 @@ func (s Syncs) MeanSince(before Syncs) time.Duration {
 // SyncsAt returns Etcd.Syncs for the URL of etcd's local HTTP port.
 func SyncsAt(local string) func(context.Context) (Syncs, error) {
 	return func(ctx context.Context) (Syncs, error) {
-		return etcdclient.GetAs(ctx, local+"/metrics", nil, parseSyncs)
+		if err := etcdclient.Get(ctx, local+"/livez?exclude=serializable_read", nil, nil); errors.Is(err, context.DeadlineExceeded) {
+			return Syncs{}, err
+		}
+		syncs, err := etcdclient.GetAs(ctx, local+"/metrics", nil, parseSyncs)
+		if errors.Is(err, context.DeadlineExceeded) {
+			err = errMetricsBlocked
+		}
+		return syncs, err
 	}
 }
 
