@@ -23,8 +23,11 @@ const (
 	maxRepeats = 16
 )
 
-// hedge repeats requests to the API server while a voter runs and cannot serve (rule R10.7). API servers go on sending it a
-// share of their requests, which hang there. That is just when the budget must close.
+// lateReads are the weaknesses of a member that passes the operator's probe, but takes seconds for a read.
+var lateReads = []facts.Weakness{facts.WeakSilent, facts.WeakUnsteady, facts.WeakSlowDisk, facts.WeakHungDisk}
+
+// hedge repeats requests to the API server while a voter runs and cannot serve in time (rule R10.7). API servers go on
+// sending it a share of their requests, which hang there. That is just when the budget must close.
 type hedge struct {
 	on      atomic.Bool
 	repeats atomic.Int32
@@ -35,7 +38,12 @@ func (h *hedge) see(s *facts.Snapshot) {
 	if s.MemberList.Holds() {
 		// A member with a version has answered with its status.
 		hangs := func(m facts.Member) bool { return !m.Learner && m.Health == facts.Unhealthy && m.Version != "" }
-		h.on.Store(slices.ContainsFunc(s.Members, hangs))
+		isLate := func(m facts.Member) bool {
+			return !m.Learner && m.Version != "" && slices.Contains(lateReads, m.Weakness)
+		}
+		// If all voters are late, a repeat only adds load.
+		isPrompt := func(m facts.Member) bool { return !m.Learner && m.IsHealthy() && !isLate(m) }
+		h.on.Store(slices.ContainsFunc(s.Members, hangs) || slices.ContainsFunc(s.Members, isLate) && slices.ContainsFunc(s.Members, isPrompt))
 	}
 }
 

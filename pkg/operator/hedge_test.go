@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 )
 
@@ -84,5 +85,22 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestRequestsAreRepeatedBesideALateVoterIfAnotherIsPrompt(t *testing.T) {
+	for weaknesses, want := range map[[3]facts.Weakness]bool{
+		{}:                                       false,
+		{facts.WeakUnsteady}:                     true,
+		{facts.WeakFullDisk, facts.WeakStarting}: false,
+		{facts.WeakSlowDisk, facts.WeakSilent, facts.WeakSilent}: false,
+	} {
+		h, s := new(hedge), factstest.New()
+		for i, weakness := range weaknesses {
+			s.Members[i].Version, s.Members[i].Weakness = "3.6.5", weakness
+		}
+		if h.see(&s); h.on.Load() != want {
+			t.Errorf("%q: requests are repeated: %t", weaknesses, !want)
+		}
 	}
 }
