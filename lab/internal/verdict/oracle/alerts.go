@@ -152,6 +152,10 @@ func (j *judge) scraped() {
 // explains reports whether an alert is one of a fault. Without quorum all members have symptoms.
 func (j *judge) explains(i history.Interval, a alert) bool {
 	to := cmp.Or(i.To, j.closing())
+	if i.What == history.LinkCut && a.name == linkAlert {
+		// A link stays reported for a minute (R21.4). A restart of either end interrupts the alert.
+		to += time.Minute
+	}
 	if !slices.Contains(symptoms[i.What], a.name) || a.to < i.From || to+noticeTime < a.from {
 		return false
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
 )
 
@@ -244,6 +245,14 @@ func (j *judge) acknowledgements() []time.Duration {
 	}
 	slices.Sort(times)
 	return times
+}
+
+// servesClient reports whether a member answered an operation that began right after that time. On poor disks, it does so
+// although it misses the observer's short timeout.
+func (j *judge) servesClient(m facts.Member, at time.Duration) bool {
+	return slices.ContainsFunc(j.Operations, func(o history.Operation) bool {
+		return o.Member == m.Address && o.Outcome == history.Acknowledged && at <= o.Call && o.Call <= at+time.Second
+	})
 }
 
 func (j *judge) writeGaps() {

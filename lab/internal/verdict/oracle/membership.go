@@ -83,7 +83,8 @@ func (j *judge) removals(before, after facts.Facts) (needed, quorum []fault) {
 		// counts as the sample before saw it.
 		well := healthy
 		for _, other := range after.Members {
-			if other.Voter && !other.Healthy && before.Member(other.Name).Healthy && !j.during(history.HostDown, other.Name, after.MembersAt, recent) {
+			busy := before.Member(other.Name).Healthy && !j.during(history.HostDown, other.Name, after.MembersAt, recent)
+			if other.Voter && !other.Healthy && (busy || j.servesClient(other, after.MembersAt)) {
 				well++
 			}
 		}

@@ -287,3 +287,19 @@ func TestAGuardMayGoBesideABrokenLinkIfTheOthersAreLinked(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAnAnswerRightAfterwardsShowsThatAMemberServes(t *testing.T) {
+	const at = time.Minute
+	for i, o := range []history.Operation{
+		{Member: "a", Outcome: history.Acknowledged, Call: at},
+		{Member: "b", Outcome: history.Acknowledged, Call: at},
+		{Member: "a", Outcome: history.Unknown, Call: at},
+		{Member: "a", Outcome: history.Acknowledged, Call: at - 1},
+		{Member: "a", Outcome: history.Acknowledged, Call: at + 2*time.Second},
+	} {
+		j := &judge{Recording: history.Recording{Operations: []history.Operation{o}}}
+		if got := j.servesClient(facts.Member{Address: "a"}, at); got != (i == 0) {
+			t.Errorf("%+v: got %t", o, got)
+		}
+	}
+}

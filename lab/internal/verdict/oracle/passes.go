@@ -270,9 +270,9 @@ func (p *passJudge) guardsBlindly() string {
 		return ""
 	}
 	for _, v := range p.Guard.Pods {
-		// In an upgrade a guard that is not Ready may have to go (rule R7.5).
+		// In an upgrade a guard may have to go if it is not Ready, or for a drain, which deletesNeededGuard judges (rule R7.5).
 		ready := slices.ContainsFunc(s.Guards, func(g history.PassGuard) bool { return g.Node == v.Node && g.Ready })
-		if v.Action == history.DeletePod && (ready || !upgrade) {
+		if v.Action == history.DeletePod && (ready && !p.node(v.Node).Cordoned || !upgrade) {
 			return fmt.Sprintf("the guard on %s is deleted, though it did not know %s", v.Node, missing)
 		}
 	}

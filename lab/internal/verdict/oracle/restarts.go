@@ -128,7 +128,8 @@ func (j *judge) firstRevision() int {
 func (j *judge) othersAlive(r restart) int {
 	alive := 0
 	for _, other := range r.sample.Members {
-		if other.Voter && other.ID != r.voter.ID && (other.Healthy && !j.endedWith(r, other.Name) || j.touched(other.Name, r.sample.At)) {
+		serves := other.Healthy || j.servesClient(other, r.sample.At)
+		if other.Voter && other.ID != r.voter.ID && (serves && !j.endedWith(r, other.Name) || j.touched(other.Name, r.sample.At)) {
 			alive++
 		}
 	}
