@@ -93,8 +93,13 @@ func TestWhatIsOnlyPoorOrNotNeededBlocksNoRestart(t *testing.T) {
 		"a disk has just enough room": {free(facts.MinFreeBytes, world.C)},
 		"a host does not answer":      {world.Member(world.C, func(m *facts.Member) { m.Disk.Unreadable = true })},
 		"two helper containers hang":  {func(w *world.World) { w.Guard(world.A).Ready, w.Guard(world.C).Ready = false, false }},
-		"one of five is weak":         {world.Desired(5), world.Voter(world.D, world.E), weak(facts.WeakSlowDisk, world.C)},
-		"the unsafe override is set":  {weak(facts.WeakSlowDisk, world.C), func(w *world.World) { w.UnsafeNonHA = true }},
+		"those of this host and another one": {func(w *world.World) {
+			for _, h := range []world.Host{world.B, world.C} {
+				w.Guard(h).Ready, w.Member(h).Disk.Unreadable = false, true
+			}
+		}},
+		"one of five is weak":        {world.Desired(5), world.Voter(world.D, world.E), weak(facts.WeakSlowDisk, world.C)},
+		"the unsafe override is set": {weak(facts.WeakSlowDisk, world.C), func(w *world.World) { w.UnsafeNonHA = true }},
 	} {
 		s := world.New(append(edits, world.Linked())...)
 		if permit, no := gate.AskNode(facts.NewView(&s), gate.Install, world.B.Node()); !permit.Granted() {
@@ -102,6 +107,7 @@ func TestWhatIsOnlyPoorOrNotNeededBlocksNoRestart(t *testing.T) {
 		}
 	}
 	for name, edit := range map[string]world.Edit{
+		"whose host does not answer":  world.Member(world.C, func(m *facts.Member) { m.Disk.Unreadable = true }),
 		"that is Pending":             world.Guard(world.C, func(g *facts.Guard) { g.Phase = facts.PodPending }),
 		"while another one has gone":  world.GuardGone(world.B),
 		"after the budget has opened": world.Status(world.B, func(s *facts.NodeStatus) { s.Target = world.Revision + 1 }),
@@ -175,6 +181,7 @@ func TestLeadershipLeavesADiskThatCannotCarryTheQuorum(t *testing.T) {
 	}{
 		"its node is being drained":     {world.Cordoned(world.A), world.B.ID()},
 		"the followers are late":        {weak(facts.WeakUnsteady, world.B, world.C), world.B.ID()},
+		"its own reads time out":        {world.Member(world.A, func(m *facts.Member) { m.Health = facts.Unhealthy }), world.B.ID()},
 		"one of them is late":           {weak(facts.WeakUnsteady, world.B), world.C.ID()},
 		"one has a full disk":           {func(w *world.World) { weak(facts.WeakFullDisk, world.B)(w); weak(facts.WeakUnsteady, world.C)(w) }, world.C.ID()},
 		"all disks are slow":            {weak(facts.WeakSlowDisk, world.B, world.C), 0},
@@ -182,6 +189,63 @@ func TestLeadershipLeavesADiskThatCannotCarryTheQuorum(t *testing.T) {
 	} {
 		if d := decide.About(world.New(world.Linked(), weak(facts.WeakSlowDisk, world.A), test.world)).Leader; d.To != test.want {
 			t.Errorf("%s: leadership goes to %s, want %s: %s", name, d.To, test.want, d.Message())
+		}
+	}
+}
+
+// R21.3.
+func TestLeadershipLeavesHalfBrokenLinksOnlyForABetterPlace(t *testing.T) {
+	type edits = []world.Edit
+	a, b, c := world.A, world.B, world.C
+	for name, test := range map[string]struct {
+		world edits
+		want  facts.MemberID
+	}{
+		"all links of the leader":            {edits{world.Cut(a, b), world.Cut(a, c)}, b.ID()},
+		"its Machine is deleting too":        {edits{world.Cut(a, b), world.Cut(a, c), world.Deleting(a)}, b.ID()},
+		"so the others have nothing to sync": {edits{world.Cut(a, b), world.Cut(a, c), weak(facts.WeakHungDisk, b, c)}, b.ID()},
+		"the others are no quorum":           {edits{world.Cut(a, b), world.Cut(a, c), world.Unhealthy(c, time.Minute)}, 0},
+		"all links of a follower":            {edits{world.Cut(a, c), world.Cut(b, c)}, 0},
+		"all links":                          {edits{world.Cut(a, b), world.Cut(a, c), world.Cut(b, c)}, 0},
+		"the bridge has a failing disk":      {edits{world.Cut(a, c), weak(facts.WeakSlowDisk, b)}, 0},
+		"and a voter is down without that":   {edits{world.Cut(a, c), weak(facts.WeakSlowDisk, b), world.Unhealthy(c, time.Minute)}, b.ID()},
+	} {
+		if d := decide.About(world.New(append(edits{world.Linked()}, test.world...)...)).Leader; d.To != test.want {
+			t.Errorf("%s: leadership goes to %s, want %s: %s", name, d.To, test.want, d.Message())
+		}
+	}
+}
+
+// R8.2: a member that is far behind in applying still acknowledges entries.
+func TestAVoterThatServesNoReadIsNotRestartedWhileItsVoteIsNeeded(t *testing.T) {
+	behind := func(w *world.World) {
+		world.Unhealthy(world.B, time.Hour)(w)
+		w.Member(world.B).AppliedIndex, w.Member(world.B).CannotServe = 1, facts.Unknown
+	}
+	for want, third := range map[bool]world.Edit{true: func(*world.World) {}, false: world.Unhealthy(world.C, time.Hour)} {
+		s := world.New(world.Linked(), behind, third)
+		if permit, why := gate.AskNode(facts.NewView(&s), gate.Install, world.B.Node()); permit.Granted() != want {
+			t.Errorf("the third voter is healthy: %t; got %s", want, why.Message())
+		}
+	}
+}
+
+// R7.5: the upgrade waits for the repair of that host.
+func TestAHalfBrokenHostIsDrainedDuringAnUpgrade(t *testing.T) {
+	upgrading := func(w *world.World) {
+		w.VersionCurrent, w.Budget.MinAvailable, w.Budget.DisruptionsAllowed = facts.False, 4, 0
+	}
+	for name, test := range map[string]struct {
+		fault world.Edit
+		want  guard.PodAction
+	}{
+		"its disk":            {weak(facts.WeakSlowDisk, world.C), guard.PodDelete},
+		"its link":            {world.Cut(world.B, world.C), guard.PodDelete},
+		"it has just started": {weak(facts.WeakStarting, world.C), guard.PodKeep},
+		"another host's disk": {weak(facts.WeakSlowDisk, world.B), guard.PodKeep},
+	} {
+		if pod := decide.About(world.New(world.Linked(), upgrading, test.fault, world.Cordoned(world.C))).Guard.Pods[2]; pod.Action != test.want {
+			t.Errorf("%s: got %s: %s", name, pod.Action, pod.Message())
 		}
 	}
 }

@@ -69,8 +69,7 @@ func (v *View) Fault(m *HostedMember) Weakness {
 	if weak == WeakUnsteady || weak == WeakHungDisk {
 		isCause := func(l Link) bool {
 			// Any link can cause elections, but only one of its own keeps a member from syncing.
-			own := l.From == m.ID || l.To == m.ID
-			return l.FailedFor > 0 && (own || weak == WeakUnsteady) || l.Reaches.Fails() && l.From == m.ID && l.To == v.Leader
+			return l.FailedFor > 0 && (l.EndsAt(m.ID) || weak == WeakUnsteady) || l.Reaches.Fails() && l.From == m.ID && l.To == v.Leader
 		}
 		hasSlowDisk := func(other *HostedMember) bool { return other.Weak() == WeakSlowDisk }
 		if slices.ContainsFunc(v.Links, isCause) || weak == WeakUnsteady && slices.ContainsFunc(v.SortedMembers, hasSlowDisk) {

@@ -22,6 +22,9 @@ type Link struct {
 	FailedFor time.Duration `json:",omitempty"`
 }
 
+// EndsAt reports whether a member is at either end of the link.
+func (l Link) EndsAt(id MemberID) bool { return l.From == id || l.To == id }
+
 // Linked reports whether two members reach each other in both directions.
 func (s *Snapshot) Linked(a, b MemberID) Fact {
 	var there, back Fact
@@ -58,7 +61,7 @@ func (v *View) BrokenLinks() []Link {
 // BrokenLinkOf returns the first of BrokenLinks that has a member at either end.
 func (v *View) BrokenLinkOf(id MemberID) (link Link, found bool) {
 	for _, l := range v.BrokenLinks() {
-		if l.From == id || l.To == id {
+		if l.EndsAt(id) {
 			return l, true
 		}
 	}

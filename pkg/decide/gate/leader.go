@@ -34,12 +34,12 @@ func MayVote(v *facts.View, learner *facts.HostedMember) reason.Finding {
 }
 
 // Successors returns the voters that may take over from a leader, the best first (rule R21.3). Each is healthy and
-// reaches all healthy voters; only a leader whose Machine is deleting need not be reached.
+// reaches all healthy voters; only a leader that is isolated, or whose Machine is deleting, need not be reached.
 func Successors(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember {
 	q := question{View: v, subject: leader}
 	others, _ := q.others(healthy)
 	all := others
-	if !leader.Leaves() {
+	if !leader.Leaves() && !IsIsolated(v, leader) {
 		all = append(slices.Clip(others), leader)
 	}
 	fit := slices.DeleteFunc(slices.Clone(others), func(m *facts.HostedMember) bool { return unreached(v, m, all) != nil })
@@ -62,6 +62,16 @@ func Successors(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember
 		)
 	})
 	return fit
+}
+
+// IsIsolated reports whether a voter has a broken link to each other healthy voter, and those are a quorum without it.
+// A bad network card does that, and may still pass enough heartbeats to prevent an election.
+func IsIsolated(v *facts.View, voter *facts.HostedMember) bool {
+	others, _ := (&question{View: v, subject: voter}).others(healthy)
+	for _, l := range v.BrokenLinks() {
+		others = slices.DeleteFunc(others, func(m *facts.HostedMember) bool { return l.EndsAt(voter.ID) && l.EndsAt(m.ID) })
+	}
+	return len(others) == 0 && v.HealthyVoters > facts.Quorum(v.Voters)
 }
 
 // IsArbiter reports whether a member runs on an arbiter node, which is small and often far from the others.

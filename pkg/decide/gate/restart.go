@@ -58,13 +58,19 @@ func (q *question) judgeRestart(hosts facts.Fact, status *facts.NodeStatus) (boo
 	if busy := InstallBeside(q.View, q.node); busy != "" {
 		return false, with(q.aboutNode(reason.WaitingForOtherInstall), string(busy))
 	}
-	if q.subject.IsDown() && !q.missesOnlyLeader() {
+	if q.subject.IsDown() && !q.missesOnlyLeader() && !q.mayCompleteQuorum() {
 		return true, q.aboutNode(reason.VoterIsDownAnyway)
 	}
 	if no := q.restartOfServingVoter(); no.Reason != "" {
 		return false, no
 	}
 	return true, q.aboutNode(reason.OthersKeepQuorum)
+}
+
+// mayCompleteQuorum reports whether the vote of a subject that serves no read may be in use. It reports its status, and
+// other voters serve although they are no quorum by themselves.
+func (q *question) mayCompleteQuorum() bool {
+	return q.subject.AppliedIndex != 0 && !q.subject.CannotServe.Holds() && q.HealthyVoters > 0 && !HasQuorum(q.View)
 }
 
 func (q *question) restartOfServingVoter() reason.Finding {
@@ -83,7 +89,12 @@ func (q *question) restartOfServingVoter() reason.Finding {
 	// The API server judges a guard that is not Ready by its last count. That count allows no eviction only if the budget
 	// is closed, as it is when an install begins, and no guard has gone since.
 	unsure := len(q.Guards) < q.Voters || q.status().InFlight() && !q.BudgetClosed()
-	staying, missing := q.others(func(m *facts.HostedMember) bool { return q.staysUp(m) && (!unsure || q.Guarded(m.NodeName)) })
+	staying, missing := q.others(func(m *facts.HostedMember) bool {
+		// If a host does not answer the operator, only its guard shows a weak member. Such hosts may still restart beside
+		// each other, which cures helper containers that hang.
+		mayBeWeak := m.Disk.Unreadable && q.Guarded(q.node)
+		return q.staysUp(m) && (q.Guarded(m.NodeName) || !unsure && !mayBeWeak)
+	})
 	switch need := facts.Quorum(q.Voters); {
 	case len(staying) >= need:
 		return q.without(staying)

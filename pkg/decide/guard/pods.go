@@ -25,7 +25,7 @@ func (p *draft) judgePods() []Pod {
 		if n.outdated() && certain {
 			pod = p.judgeRemake(n, pod)
 		}
-		if pod.Action == PodDelete && !certain && !p.blocksUpgrade(n, doubt) {
+		if pod.Action == PodDelete && !certain && !p.blocksUpgrade(n, pod.Reason, doubt) {
 			pod = Pod{Action: PodKeep, Refused: PodDelete, Finding: doubt}
 		}
 		pod.Node = n.name
@@ -35,10 +35,16 @@ func (p *draft) judgePods() []Pod {
 	return pods
 }
 
-// blocksUpgrade reports whether an upgrade and an unready guard would wait for each other (rule R7.5).
-func (p *draft) blocksUpgrade(n *guardedNode, doubt reason.Finding) bool {
+// blocksUpgrade reports whether an upgrade and the deletion of a guard would wait for each other (rule R7.5).
+func (p *draft) blocksUpgrade(n *guardedNode, deletion reason.Reason, doubt reason.Finding) bool {
 	switch {
-	case doubt.Reason != reason.WaitingForUpgrade || !p.VersionCurrent.Fails() || n.guard.Ready:
+	case doubt.Reason != reason.WaitingForUpgrade || !p.VersionCurrent.Fails():
+		return false
+	case deletion == reason.GuardOfSpareVoter:
+		// The other voters cannot restart until a half-broken host has been drained and repaired.
+		_, cut := p.BrokenLinkOf(n.voter.ID)
+		return cut || n.voter.Weak().Lasting() != ""
+	case n.guard.Ready:
 		return false
 	case finished(n.guard):
 		// The rollout needs a running guard beside each voter.

@@ -58,7 +58,7 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 	}
 	fit := gate.Successors(v, leader)
 	if faster = slices.DeleteFunc(faster, func(m *facts.HostedMember) bool { return !slices.Contains(fit, m) || m.Weak() != "" }); len(faster) == 0 {
-		return Decision{Finding: say(reason.LeaderMoveWaits, "no voter with a faster disk is known to reach all voters")}
+		return Decision{Finding: say(reason.LeaderMoveWaits, "no voter with a faster disk is known to reach all voters and to serve steadily")}
 	}
 	next := slices.IndexFunc(faster, func(m *facts.HostedMember) bool {
 		return !slices.ContainsFunc(v.LeaderMoves, func(l facts.LeaderMove) bool { return l.From == m.ID && l.Ago < noReturn })
@@ -79,22 +79,30 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 // bridge returns the voter that takes over from a leader with a broken link, or nil (rule R21.3). The member at the other end
 // cannot serve until then, so this is a repair, and no hold delays it.
 func bridge(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
-	isCut := func(m *facts.HostedMember) bool {
-		_, cut := v.BrokenLinkOf(m.ID)
-		return cut
+	if _, cut := v.BrokenLinkOf(v.Leader); !cut || !leader.IsHealthy() {
+		return nil
 	}
-	return successorWithout(v, leader, isCut)
+	isolated := gate.IsIsolated(v, leader)
+	return successorWithout(v, leader, func(m *facts.HostedMember) bool {
+		_, cut := v.BrokenLinkOf(m.ID)
+		// While all voters serve, a failing disk makes a worse leader than the link does.
+		return cut && !isolated || v.Fault(m).OfDisk() && v.HealthyVoters == v.Voters
+	})
 }
 
 // relief returns the voter that takes over from a leader whose disk cannot carry the quorum, or nil (rule R21.3). Such a
-// leader delays the reads of all members, so none of them would count, and its host could not be drained.
+// leader delays the reads of all members, so none of them would count, and its host could not be drained. Its own
+// reads may time out while it goes on leading.
 func relief(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
+	if leader == nil || !leader.Weakness.OfDisk() {
+		return nil
+	}
 	return successorWithout(v, leader, func(m *facts.HostedMember) bool { return m.Weakness.OfDisk() })
 }
 
-// successorWithout returns the best successor that is free of a fault which the leader has; nil if there is none.
+// successorWithout returns the best successor that is not faulty; nil if there is none.
 func successorWithout(v *facts.View, leader *facts.HostedMember, faulty func(*facts.HostedMember) bool) *facts.HostedMember {
-	if leader == nil || !faulty(leader) || !leader.IsHealthy() || !gate.HasQuorum(v) || v.Contradiction != "" {
+	if !gate.HasQuorum(v) || v.Contradiction != "" {
 		return nil
 	}
 	for _, m := range gate.Successors(v, leader) {

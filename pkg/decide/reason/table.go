@@ -1213,7 +1213,10 @@ var Entries = []Entry{
 		Unblock: "give the host another node name", DegradedAfter: AtOnce},
 	{Reason: CertificateWaitsForTrust, Rule: R14_3, Group: "Certificates",
 		Message: "the certificate in the {subject} Secret will be issued once all members and API servers trust the {other} CA",
-		Unblock: "see the EtcdCertSignerControllerProgressing condition in `oc describe etcd cluster`", DegradedAfter: 60 * time.Minute},
+		Unblock: "see the EtcdCertSignerControllerProgressing condition in `oc describe etcd cluster`. " +
+			"If that waits for a sick node, bring back the deleted CA: " +
+			"`oc etcd recover --namespace openshift-etcd --before-deletion --secrets secret/{other}-in-use | oc create -f -`",
+		DegradedAfter: 60 * time.Minute},
 	{Reason: RenewalIsLate, Rule: R14_7, Group: "Certificates",
 		Message: "the certificate in the {subject} Secret in openshift-etcd is overdue for renewal: it expires on {other}",
 		Unblock: "see the EtcdCertSignerControllerProgressing condition in `oc describe etcd cluster`", DegradedAfter: 6 * time.Hour},
