@@ -1013,3 +1013,24 @@
   - function: pkg/host/serve.judgeLink
     begin: weakness = facts.WeakLoss
   breaks: did not hold all the time
+- scenario: poor-disks
+  rule: R21.6
+  about: each disk is taken for ten times as slow as it is
+  changes:
+  - function: pkg/internal/host/carry.Syncs.MeanSince
+    begin: s.Seconds, before.Seconds = 10*s.Seconds, 10*before.Seconds
+  breaks: did not hold all the time
+- scenario: half-broken-host
+  rule: R7.4
+  about: the budget holds the guard of the half-broken host too
+  changes:
+  - function: pkg/decide/guard.draft.letDrainPass
+    begin: return kept(reason.GuardInPlace)
+  breaks: the drain was not done
+- scenario: sick-node-and-deleted-ca
+  rule: R14.3
+  about: during a rotation, the CA in use issues nothing
+  changes:
+  - function: pkg/decide/certificates.draft.trustedByAll
+    begin: if p.InUse.Stored.Holds() && p.InUse.CA != p.Newest.CA { return Signer{} }
+  breaks: wait until not machine(

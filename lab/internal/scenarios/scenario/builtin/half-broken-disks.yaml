@@ -9,6 +9,8 @@ victims: [old, other]
 # A client waits for each answer, also at the slow member.
 load: {clients: 30, writes: 200}
 max-write-gap: 20s
+# A member that serves nothing is removed before its replacement joins (R6.1).
+min-voters: 2
 gone: [$old]
 deadline: 14m
 steps:

@@ -1,10 +1,9 @@
 name: poor-cluster
-about: All links lose 1 % and take 30 ms; then all syncs take 100 ms. Drains, a replacement and a rollout go through, and no fault is reported. It needs strace.
+about: All links lose 1 % and take 30 ms, and no processor is ever idle. A drain, a replacement and a rollout go through, and no fault is reported.
 control-planes: 3
 operator-pod: true
-fsync: true
-# A client waits for each answer, and a write takes up to 0.5 s.
-load: {clients: 120, writes: 200}
+# A client waits for each answer, and a write takes up to 0.2 s.
+load: {clients: 48, writes: 200}
 max-write-gap: 10s
 gone: [master-0]
 deadline: 14m
@@ -15,6 +14,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 3m
+- run: {command: [bash, -c, 'for _ in $$(seq $$(nproc)); do timeout 14m sha256sum /dev/zero &>/dev/null & done']}
 - poor-link: {host: master-0, peer: master-1}
 - poor-link: {host: master-0, peer: master-2}
 - poor-link: {host: master-0, peer: master-3}
@@ -27,16 +27,6 @@ steps:
 - create: {machine: master-3, like: master-0}
 - delete: {machine: master-0}
 - wait: {until: 'not machine("master-0").exists and healthyVoters == 3', within: 5m}
-- heal-link: {host: master-1, peer: master-2}
-- heal-link: {host: master-1, peer: master-3}
-- heal-link: {host: master-2, peer: master-3}
-- slow-disk: {host: master-1}
-- slow-disk: {host: master-2}
-- slow-disk: {host: master-3}
-- wait: {until: budget.disruptionsAllowed == 1, within: 30s}
-- hold: {that: budget.disruptionsAllowed == 1, for: 70s}
-- drain: {node: master-2, within: 2m}
-- uncordon: {node: master-2}
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
     merge: {spec: {forceRedeploymentReason: routine}}
