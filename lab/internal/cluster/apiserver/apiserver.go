@@ -38,7 +38,7 @@ func (f Files) ControllerManager() string { return f.path("controller-manager") 
 func (f Files) TokenKey() string          { return f.path("service-account.key") }
 func (f Files) TokenPublicKey() string    { return f.path("service-account.pub") }
 
-// Arguments returns kube-apiserver's. etcd is the URL of the etcd gateway,
+// Arguments returns kube-apiserver's. etcd has the URLs of the etcd gateway,
 // address the one that clients use, port where it listens, folder a place for files
 // of its own.
 func Arguments(files Files, address netip.Addr, port int, services []string, etcd, folder string) []string {

@@ -21,6 +21,9 @@ const (
 	dialTimeout   = time.Second
 	// failuresToTakeOut keeps one slow answer from cutting every connection.
 	failuresToTakeOut = 2
+	// acceptInterval spreads the handshakes when a member stops. A real API server does not move that member's 70
+	// connections to another one.
+	acceptInterval = 20 * time.Millisecond
 	// apiCheckTimeout is longer than the 2 s that an API server's /readyz waits for etcd.
 	apiCheckTimeout = 4 * time.Second
 )
@@ -230,7 +233,10 @@ func (g *Gateway) Serve(ctx context.Context, listener net.Listener) error {
 // ServeEndpoint is Serve for one of the API server's etcd endpoints. Each leads to a member of its own while there are
 // enough, so that gRPC spreads the requests of every resource as in a real cluster.
 func (g *Gateway) ServeEndpoint(ctx context.Context, listener net.Listener) error {
-	return g.serve(ctx, listener, func() *backend { return g.memberBehind(listener) })
+	return g.serve(ctx, listener, func() *backend {
+		time.Sleep(acceptInterval)
+		return g.memberBehind(listener)
+	})
 }
 
 // memberBehind keeps an endpoint's member unless that is not ready, or another one has fewer endpoints.

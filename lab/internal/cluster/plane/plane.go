@@ -559,8 +559,7 @@ func (p *Plane) startAPIServer(ctx context.Context) error {
 	if err := p.installer.InstallNamespaces(ctx); err != nil {
 		return err
 	}
-	scheduler := []string{"kube-scheduler", "--kubeconfig=" + p.kubeconfig(), "--leader-elect=false", "--secure-port=0"}
-	if err := p.start(&child{name: "kube-scheduler", program: "kubernetes", arguments: scheduler}, p.fail); err != nil {
+	if err := p.startScheduler(); err != nil {
 		return err
 	}
 	return p.start(&child{
@@ -569,6 +568,19 @@ func (p *Plane) startAPIServer(ctx context.Context) error {
 		arguments:   p.controllerManagerArguments(),
 		environment: []string{"GOGC=50"},
 	}, p.fail)
+}
+
+// startScheduler starts it again, as a kubelet would, when it exits because a restore has moved a pod.
+func (p *Plane) startScheduler() error {
+	arguments := []string{"kube-scheduler", "--kubeconfig=" + p.kubeconfig(), "--leader-elect=false", "--secure-port=0"}
+	return p.start(&child{name: "kube-scheduler", program: "kubernetes", arguments: arguments}, func(err error) {
+		if strings.Contains(process.Tail(p.logPath("kube-scheduler"), 1), "Scheduler cache is corrupted") {
+			err = p.startScheduler()
+		}
+		if err != nil {
+			p.fail(err)
+		}
+	})
 }
 
 func (p *Plane) apiServerFolder() string { return filepath.Join(p.options.Work, "apiserver") }
