@@ -108,6 +108,7 @@ func TestWhatIsOnlyPoorOrNotNeededBlocksNoRestart(t *testing.T) {
 	}
 	for name, edit := range map[string]world.Edit{
 		"whose host does not answer":  world.Member(world.C, func(m *facts.Member) { m.Disk.Unreadable = true }),
+		"the same, for a weak voter":  func(w *world.World) { w.Member(world.C).Disk.Unreadable = true; weak(facts.WeakRecovering, world.B)(w) },
 		"that is Pending":             world.Guard(world.C, func(g *facts.Guard) { g.Phase = facts.PodPending }),
 		"while another one has gone":  world.GuardGone(world.B),
 		"after the budget has opened": world.Status(world.B, func(s *facts.NodeStatus) { s.Target = world.Revision + 1 }),
@@ -204,6 +205,7 @@ func TestLeadershipLeavesHalfBrokenLinksOnlyForABetterPlace(t *testing.T) {
 		"all links of the leader":            {edits{world.Cut(a, b), world.Cut(a, c)}, b.ID()},
 		"its Machine is deleting too":        {edits{world.Cut(a, b), world.Cut(a, c), world.Deleting(a)}, b.ID()},
 		"so the others have nothing to sync": {edits{world.Cut(a, b), world.Cut(a, c), weak(facts.WeakHungDisk, b, c)}, b.ID()},
+		"its own reads time out":             {edits{world.Cut(a, b), world.Cut(a, c), func(w *world.World) { w.Member(a).Health = facts.Unhealthy }}, b.ID()},
 		"the others are no quorum":           {edits{world.Cut(a, b), world.Cut(a, c), world.Unhealthy(c, time.Minute)}, 0},
 		"all links of a follower":            {edits{world.Cut(a, c), world.Cut(b, c)}, 0},
 		"all links":                          {edits{world.Cut(a, b), world.Cut(a, c), world.Cut(b, c)}, 0},
@@ -212,20 +214,6 @@ func TestLeadershipLeavesHalfBrokenLinksOnlyForABetterPlace(t *testing.T) {
 	} {
 		if d := decide.About(world.New(append(edits{world.Linked()}, test.world...)...)).Leader; d.To != test.want {
 			t.Errorf("%s: leadership goes to %s, want %s: %s", name, d.To, test.want, d.Message())
-		}
-	}
-}
-
-// R8.2: a member that is far behind in applying still acknowledges entries.
-func TestAVoterThatServesNoReadIsNotRestartedWhileItsVoteIsNeeded(t *testing.T) {
-	behind := func(w *world.World) {
-		world.Unhealthy(world.B, time.Hour)(w)
-		w.Member(world.B).AppliedIndex, w.Member(world.B).CannotServe = 1, facts.Unknown
-	}
-	for want, third := range map[bool]world.Edit{true: func(*world.World) {}, false: world.Unhealthy(world.C, time.Hour)} {
-		s := world.New(world.Linked(), behind, third)
-		if permit, why := gate.AskNode(facts.NewView(&s), gate.Install, world.B.Node()); permit.Granted() != want {
-			t.Errorf("the third voter is healthy: %t; got %s", want, why.Message())
 		}
 	}
 }
@@ -241,6 +229,7 @@ func TestAHalfBrokenHostIsDrainedDuringAnUpgrade(t *testing.T) {
 	}{
 		"its disk":            {weak(facts.WeakSlowDisk, world.C), guard.PodDelete},
 		"its link":            {world.Cut(world.B, world.C), guard.PodDelete},
+		"its disk hangs":      {func(w *world.World) { world.Unhealthy(world.C, time.Minute)(w); weak(facts.WeakHungDisk, world.C)(w) }, guard.PodDelete},
 		"it has just started": {weak(facts.WeakStarting, world.C), guard.PodKeep},
 		"another host's disk": {weak(facts.WeakSlowDisk, world.B), guard.PodKeep},
 	} {

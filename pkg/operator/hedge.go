@@ -29,12 +29,14 @@ var lateReads = []facts.Weakness{facts.WeakSilent, facts.WeakUnsteady, facts.Wea
 // hedge repeats requests to the API server while a voter runs and cannot serve in time (rule R10.7). API servers go on
 // sending it a share of their requests, which hang there. That is just when the budget must close.
 type hedge struct {
-	on      atomic.Bool
-	repeats atomic.Int32
+	// on is what the last member list calls for. Until the first pass, starting stands for it: a voter may hang already.
+	on, starting atomic.Bool
+	repeats      atomic.Int32
 }
 
 // see switches the hedge on or off by the members of a pass.
 func (h *hedge) see(s *facts.Snapshot) {
+	defer h.starting.Store(false)
 	if s.MemberList.Holds() {
 		// A member with a version has answered with its status.
 		hangs := func(m facts.Member) bool { return !m.Learner && m.Health == facts.Unhealthy && m.Version != "" }
@@ -73,7 +75,7 @@ func mayBeRepeated(r *http.Request) bool {
 
 // RoundTrip returns the first answer. It gives up no attempt before that, since the API server may only be slow.
 func (t hedgedTransport) RoundTrip(request *http.Request) (*http.Response, error) {
-	if !t.hedge.on.Load() || !mayBeRepeated(request) {
+	if !t.hedge.on.Load() && !t.hedge.starting.Load() || !mayBeRepeated(request) {
 		return t.next.RoundTrip(request)
 	}
 	if request.Body != nil {

@@ -104,3 +104,20 @@ func TestRequestsAreRepeatedBesideALateVoterIfAnotherIsPrompt(t *testing.T) {
 		}
 	}
 }
+
+func TestRequestsAreRepeatedUntilTheFirstPass(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := new(hedge)
+		h.starting.Store(true)
+		for _, want := range []int32{3, 1} {
+			server := &slowServer{takes: []time.Duration{time.Second}}
+			request, _ := http.NewRequestWithContext(t.Context(), http.MethodPut, "https://api.invalid/", strings.NewReader("body"))
+			response, err := hedgedTransport{h, server}.RoundTrip(request)
+			if err != nil || server.attempts.Load() != want {
+				t.Fatalf("got %v after %d attempts, want %d", err, server.attempts.Load(), want)
+			}
+			response.Body.Close()
+			h.see(&facts.Snapshot{})
+		}
+	})
+}

@@ -101,8 +101,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	hedging := new(hedge)
-	// A voter may hang already, and only the first pass will tell.
-	hedging.on.Store(true)
+	hedging.starting.Store(true)
 	cc, err := fenced(ctx, hedging.wrap(cc), settings, stop)
 	if ctx.Err() != nil {
 		return nil

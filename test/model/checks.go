@@ -593,7 +593,9 @@ func (e *examiner) checkBlind(s *state, t *truth, d *decisions) string {
 				ended := g.Phase != facts.PodPending && g.Phase != facts.PodRunning
 				v := facts.NewView(&e.other.snap)
 				old := v.Node(g.Node) != nil && v.Node(g.Node).Etcd.Revision < v.LatestRevision
-				return g.Node == p.Node && (p.Reason == reason.GuardOfSpareVoter || !g.Ready && (ended || old || v.Voters < v.Desired.Replicas))
+				_, cut := v.BrokenLinkOf(p.Permit.Member())
+				halfBroken := p.Permit.Granted() && (cut || v.Member(p.Permit.Member()).Weak() != "")
+				return g.Node == p.Node && (halfBroken || !g.Ready && (ended || old || v.Voters < v.Desired.Replicas))
 			}
 			return p.Action == guard.PodDelete && (s.blind != blindToVersion || !slices.ContainsFunc(e.other.snap.Guards, blocks))
 		})

@@ -68,10 +68,11 @@ func Successors(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember
 // A bad network card does that, and may still pass enough heartbeats to prevent an election.
 func IsIsolated(v *facts.View, voter *facts.HostedMember) bool {
 	others, _ := (&question{View: v, subject: voter}).others(healthy)
+	areQuorum := len(others) >= facts.Quorum(v.Voters)
 	for _, l := range v.BrokenLinks() {
 		others = slices.DeleteFunc(others, func(m *facts.HostedMember) bool { return l.EndsAt(voter.ID) && l.EndsAt(m.ID) })
 	}
-	return len(others) == 0 && v.HealthyVoters > facts.Quorum(v.Voters)
+	return areQuorum && len(others) == 0
 }
 
 // IsArbiter reports whether a member runs on an arbiter node, which is small and often far from the others.

@@ -58,19 +58,13 @@ func (q *question) judgeRestart(hosts facts.Fact, status *facts.NodeStatus) (boo
 	if busy := InstallBeside(q.View, q.node); busy != "" {
 		return false, with(q.aboutNode(reason.WaitingForOtherInstall), string(busy))
 	}
-	if q.subject.IsDown() && !q.missesOnlyLeader() && !q.mayCompleteQuorum() {
+	if q.subject.IsDown() && !q.missesOnlyLeader() {
 		return true, q.aboutNode(reason.VoterIsDownAnyway)
 	}
 	if no := q.restartOfServingVoter(); no.Reason != "" {
 		return false, no
 	}
 	return true, q.aboutNode(reason.OthersKeepQuorum)
-}
-
-// mayCompleteQuorum reports whether the vote of a subject that serves no read may be in use. It reports its status, and
-// other voters serve although they are no quorum by themselves.
-func (q *question) mayCompleteQuorum() bool {
-	return q.subject.AppliedIndex != 0 && !q.subject.CannotServe.Holds() && q.HealthyVoters > 0 && !HasQuorum(q.View)
 }
 
 func (q *question) restartOfServingVoter() reason.Finding {
@@ -92,7 +86,7 @@ func (q *question) restartOfServingVoter() reason.Finding {
 	staying, missing := q.others(func(m *facts.HostedMember) bool {
 		// If a host does not answer the operator, only its guard shows a weak member. Such hosts may still restart beside
 		// each other, which cures helper containers that hang.
-		mayBeWeak := m.Disk.Unreadable && q.Guarded(q.node)
+		mayBeWeak := m.Disk.Unreadable && (q.Guarded(q.node) || !q.subject.Disk.Unreadable)
 		return q.staysUp(m) && (q.Guarded(m.NodeName) || !unsure && !mayBeWeak)
 	})
 	switch need := facts.Quorum(q.Voters); {

@@ -40,7 +40,7 @@ func (p *draft) blocksUpgrade(n *guardedNode, deletion reason.Reason, doubt reas
 	switch {
 	case doubt.Reason != reason.WaitingForUpgrade || !p.VersionCurrent.Fails():
 		return false
-	case deletion == reason.GuardOfSpareVoter:
+	case deletion == reason.GuardOfSpareVoter, deletion == reason.GuardOfLostVote && !finished(n.guard):
 		// The other voters cannot restart until a half-broken host has been drained and repaired.
 		_, cut := p.BrokenLinkOf(n.voter.ID)
 		return cut || n.voter.Weak().Lasting() != ""

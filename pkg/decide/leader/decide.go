@@ -79,10 +79,13 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 // bridge returns the voter that takes over from a leader with a broken link, or nil (rule R21.3). The member at the other end
 // cannot serve until then, so this is a repair, and no hold delays it.
 func bridge(v *facts.View, leader *facts.HostedMember) *facts.HostedMember {
-	if _, cut := v.BrokenLinkOf(v.Leader); !cut || !leader.IsHealthy() {
+	if _, cut := v.BrokenLinkOf(v.Leader); !cut {
 		return nil
 	}
 	isolated := gate.IsIsolated(v, leader)
+	if !isolated && !leader.IsHealthy() {
+		return nil
+	}
 	return successorWithout(v, leader, func(m *facts.HostedMember) bool {
 		_, cut := v.BrokenLinkOf(m.ID)
 		// While all voters serve, a failing disk makes a worse leader than the link does.

@@ -1123,7 +1123,7 @@ var Entries = []Entry{
 	{Reason: InstallWaitsForVoter, Rule: R8_2, Group: "Rollout",
 		Message: "the install on node {subject} is waiting for voter {other}: without both, {have} healthy voters would remain, " +
 			"and quorum is {need}",
-		Unblock: "bring back or uncordon {other}, and check that its etcd is ready and its guard pod runs: " +
+		Unblock: "bring back or uncordon {other}, and check that its etcd and its guard pod are ready: " +
 			"`oc get pods -n openshift-etcd -o wide`",
 		LastResort: "if the host is lost for good, {destroy}",
 		Destroys:   LosesHost, DestroysOther: true, DegradedAfter: 60 * time.Minute},
@@ -1214,7 +1214,7 @@ var Entries = []Entry{
 	{Reason: CertificateWaitsForTrust, Rule: R14_3, Group: "Certificates",
 		Message: "the certificate in the {subject} Secret will be issued once all members and API servers trust the {other} CA",
 		Unblock: "see the EtcdCertSignerControllerProgressing condition in `oc describe etcd cluster`. " +
-			"If that waits for a sick node, bring back the deleted CA: " +
+			"If the CA was deleted, and the new one waits for a sick node, bring the old one back: " +
 			"`oc etcd recover --namespace openshift-etcd --before-deletion --secrets secret/{other}-in-use | oc create -f -`",
 		DegradedAfter: 60 * time.Minute},
 	{Reason: RenewalIsLate, Rule: R14_7, Group: "Certificates",
@@ -1324,7 +1324,7 @@ var Entries = []Entry{
 		Message: "learner {subject} is not promoted until {other} are known to reach each other on port 2380",
 		Unblock: repairLink, DegradedAfter: 10 * time.Minute},
 	{Reason: LeaderLeavesBrokenLink, Rule: R21_3, Group: "The gate",
-		Message: "leadership moves from {subject}, which has a broken link, to {other}, which reaches all members",
+		Message: "leadership moves from {subject}, which has a broken link, to {other}, which reaches the other voters",
 		Unblock: Nothing},
 	{Reason: GuardOfSpareVoter, Rule: R7_4, Group: "The gate",
 		Message: "the guard pod on node {subject} is being deleted: the node is cordoned, and etcd can spare its voter, although not each of the others",

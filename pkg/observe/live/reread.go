@@ -34,7 +34,7 @@ type reading struct {
 	err      error
 }
 
-// Reread returns what a pass saw once more, with every object that it rests on read from the API server itself and none from
+// Reread returns what a pass saw once more, with every object that can change read from the API server itself and not from
 // a cache: a watch that is slow, or that says nothing any more, is not noticed by those who trust it (rule R10.2). What
 // etcd said is taken over from the pass, whose list is compared right before a change is made, and so is how long something
 // lasted. The Faults say what could not be read, and is unknown. It may be called while Observe runs.

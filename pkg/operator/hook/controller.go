@@ -30,7 +30,7 @@ const (
 
 	// timeout bounds reading, judging and writing one Machine, all attempts together, so that none holds up the others.
 	// That is four requests in a row, each of which takes seconds beside a half-broken member.
-	timeout = 15 * time.Second
+	timeout = 10 * time.Second
 )
 
 // attempts is how often a Machine that others keep changing is read and judged (rule R4.5): at once and after 0.1 and 0.4 s.

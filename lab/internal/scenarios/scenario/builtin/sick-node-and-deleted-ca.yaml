@@ -16,7 +16,7 @@ steps:
 - run: {command: [bash, -c, 'oc etcd backups | grep "Z  *$spared$$"'], within: 3m}
 - stop-kubelet: {host: $sick}
 - wait: {until: not node("$sick").ready, within: 1m}
-- run: {command: [kubectl, delete, secrets, -n, openshift-etcd, etcd-signer, etcd-signer-in-use]}
+- run: {command: [kubectl, delete, secret, -n, openshift-etcd, etcd-signer, etcd-signer-in-use]}
 - delete: {machine: $sick}
 - create: {machine: master-3, like: $sick}
 - run:
