@@ -3,6 +3,8 @@ package operator
 import (
 	"errors"
 
+	"github.com/openshift/library-go/pkg/crypto"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/health"
 )
 
@@ -15,6 +17,10 @@ type Settings struct {
 	Record string
 	// Health watches the loop once it runs.
 	Health *health.Check
+	// Network is nil for that of the operator's pod.
+	Network *Network
+	// Keys makes those of members and clients; nil for RSA, which would take a fifth of a simulation's time.
+	Keys crypto.KeyPairGenerator
 	Environment
 }
 

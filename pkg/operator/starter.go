@@ -31,11 +31,9 @@ import (
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/client-go/informers"
 	coordinationv1 "k8s.io/client-go/kubernetes/typed/coordination/v1"
-	"k8s.io/component-base/metrics/legacyregistry"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
-	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/backup"
@@ -116,7 +114,8 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	if err != nil {
 		return err
 	}
-	etcd := etcdclient.New(etcdclient.Config{TLS: etcdFiles})
+	settings.Network = cmp.Or(settings.Network, podNetwork())
+	etcd := etcdclient.New(settings.Network.Etcd)
 	defer etcd.Close()
 	var record io.Writer
 	if settings.Record != "" {
@@ -138,7 +137,9 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		operandControllers(ctx, shared, c, etcd, settings, p.operand, openShift, versions),
 		libraryControllers(ctx, cc, c, loop, openShift, versions),
 		memberControllers(cc, c, etcd, settings, p))
-	legacyregistry.CustomMustRegister(metrics.New(loop, shared.Cached))
+	settings.Network.Metrics.CustomMustRegister(metrics.New(loop, shared.Cached))
+	settings.Network.Metrics.MustRegister(certs.Metrics...)
+	settings.Network.Metrics.MustRegister(targetconfig.Heartbeat)
 
 	// Informers are started after all controllers have asked for theirs.
 	c.etcdInformers.Start(ctx.Done())
@@ -181,8 +182,7 @@ func newParts(ctx context.Context, cc *controllercmd.ControllerContext, c client
 	p.observer = live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
 		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: p.guards.Outdated,
-		AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles, new(serve.ProberHistory)),
-		AskVotes: live.AskVotesWith(etcdFiles),
+		AskHost: settings.Network.AskHost, AskLinks: settings.Network.AskLinks, AskVotes: settings.Network.AskVotes,
 	})
 	p.shared = &pass.Operator{
 		Etcd: etcd, Recorder: cc.EventRecorder, Clock: cc.Clock,
@@ -224,10 +224,10 @@ func memberControllers(cc *controllercmd.ControllerContext, c clients, etcd *etc
 		size.New(),
 		holds.New(),
 		restored.New(shared, c.kube.CoreV1()),
-		restored.NewFormer(etcd, cc.Clock),
+		restored.NewFormerWith(etcd, settings.Network.Meet, cc.Clock),
 		explanation.New(shared, c.kube.CoreV1()),
 		metrics.NewHistory(shared, c.kube.CoreV1().ConfigMaps(operandNamespace)),
-		backup.New(shared, backup.AskHosts(etcdFiles)),
+		backup.New(shared, settings.Network.AskBackups),
 	} {
 		controllers = append(controllers, pass.New(shared, controller))
 	}
@@ -303,12 +303,10 @@ func operandControllers(ctx context.Context, shared *pass.Operator, c clients, e
 			},
 		}),
 		backup.NewSchedules(shared, c.operator.OperatorV1alpha1().EtcdBackups()),
-		certs.New(shared, c.kube, operand.InformersFor(operandNamespace), etcdclient.Meet),
+		certs.NewWithKeys(shared, c.kube, operand.InformersFor(operandNamespace), settings.Network.Meet, settings.Keys),
 	} {
 		controllers = append(controllers, pass.New(shared, controller))
 	}
-	legacyregistry.MustRegister(certs.Metrics...)
-	legacyregistry.MustRegister(targetconfig.Heartbeat)
 	operand.Start(ctx.Done())
 	nodes.Start(ctx.Done())
 	return controllers

@@ -50,7 +50,7 @@ type Links struct {
 
 // MeasuredLinks returns Links that go on measuring each link that was asked for, until ctx ends.
 func MeasuredLinks(ctx context.Context, files etcdclient.TLSFiles) Links {
-	return Links{TLS: files, measured: carry.NewLinks(ctx, files.Load)}
+	return Links{TLS: files, measured: carry.NewLinks(ctx, carry.OverTCP(files.Load))}
 }
 
 // ServeHTTP implements http.Handler.
@@ -145,31 +145,10 @@ func askHost(ctx context.Context, from *etcdclient.Member, peers []etcdclient.Me
 	for i := range peers {
 		address := firstAddress(peers[i].PeerURLs)
 		if text, tried := report.Errors[address]; tried {
-			judgeLink(&links[i], text, report.Weaknesses[address])
+			carry.JudgeLink(&links[i], text, report.Weaknesses[address])
 		}
 	}
 	return true
-}
-
-// judgeLink joins the error of one attempt with what the host has measured before. One success opens nothing.
-func judgeLink(l *facts.Link, failure string, weakness facts.Weakness) {
-	l.Reaches, l.Error, l.Weakness = facts.False, facts.OneLine(failure), weakness
-	switch {
-	case weakness.Lasting() != "":
-		// Attempts succeed now and then, and the report must not change with them.
-		l.Error = "the host has measured this fault: " + facts.OneLine(string(weakness))
-	case failure != "" && weakness == facts.WeakRecovering:
-		l.Weakness = facts.WeakSilent
-	case failure != "":
-	case weakness == "":
-		l.Reaches = facts.True
-	case weakness == facts.WeakStarting:
-		l.Reaches = facts.Unknown
-	case weakness == facts.WeakSilent:
-		l.Error = "a small request is answered, and a large one is not"
-	default:
-		l.Error = "it has failed within the last minute"
-	}
 }
 
 // askMember fills in the links of a member from etcd's metrics, which have no error text.

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/openshift/library-go/pkg/crypto"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -61,7 +62,14 @@ type controller struct {
 
 // New returns the controller. The informers are those of openshift-etcd; they only trigger a reconciliation.
 func New(o *pass.Operator, kube kubernetes.Interface, informers informers.SharedInformerFactory, meet Meet) pass.Controller {
+	return NewWithKeys(o, kube, informers, meet, nil)
+}
+
+// NewWithKeys is New with another kind of key for members and clients, unless generator is nil.
+func NewWithKeys(o *pass.Operator, kube kubernetes.Interface, informers informers.SharedInformerFactory, meet Meet,
+	generator crypto.KeyPairGenerator) pass.Controller {
 	c := &controller{Operator: o, core: kube.CoreV1(), apps: kube.AppsV1(), meet: meet, served: map[string]*x509.Certificate{}}
+	c.spare.generator = generator
 	for _, informer := range []cache.SharedIndexInformer{informers.Core().V1().Secrets().Informer(), informers.Core().V1().ConfigMaps().Informer()} {
 		// This fails only for an informer that has stopped.
 		_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{

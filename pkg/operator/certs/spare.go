@@ -1,9 +1,12 @@
 package certs
 
 import (
+	"cmp"
 	gocrypto "crypto"
 	"slices"
 	"sync"
+
+	"github.com/openshift/library-go/pkg/crypto"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
@@ -19,7 +22,9 @@ type keyPair struct {
 // spareKeys are made while a new host boots, since its install waits for them and an RSA key can take a second. Each is
 // handed out once, and none is stored before. Not safe for use by several goroutines.
 type spareKeys struct {
-	ready []func() (keyPair, error)
+	// generator is nil for RSA.
+	generator crypto.KeyPairGenerator
+	ready     []func() (keyPair, error)
 }
 
 // prepare begins to make the keys of one node if a Machine has no Node yet.
@@ -27,7 +32,7 @@ func (s *spareKeys) prepare(seen *facts.Snapshot) {
 	nodes := facts.Count(seen.Nodes, func(n facts.Node) bool { return n.ControlPlane && n.Present.Holds() })
 	// A Node exists before its Machine names it.
 	boots := len(seen.Machines) > nodes && slices.ContainsFunc(seen.Machines, func(m facts.Machine) bool { return m.NodeRef == "" })
-	for generator := keys; boots && len(s.ready) < keysOfNode; {
+	for generator := cmp.Or(s.generator, keys); boots && len(s.ready) < keysOfNode; {
 		next := sync.OnceValues(func() (pair keyPair, err error) {
 			pair.public, pair.private, err = generator.GenerateKeyPair()
 			return pair, err
@@ -41,7 +46,7 @@ func (s *spareKeys) prepare(seen *facts.Snapshot) {
 // GenerateKeyPair implements crypto.KeyPairGenerator.
 func (s *spareKeys) GenerateKeyPair() (gocrypto.PublicKey, gocrypto.PrivateKey, error) {
 	if len(s.ready) == 0 {
-		return keys.GenerateKeyPair()
+		return cmp.Or(s.generator, keys).GenerateKeyPair()
 	}
 	pair, err := s.ready[0]()
 	s.ready = slices.Delete(s.ready, 0, 1)

@@ -3,6 +3,7 @@ package restored
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"net/url"
 	"slices"
@@ -31,9 +32,12 @@ type Asker interface {
 	Status(ctx context.Context, endpoint string) (etcdclient.Header, etcdclient.Status, error)
 }
 
+type meetFunc = func(ctx context.Context, address string, own tls.Certificate) (*x509.Certificate, error)
+
 // former looks for the cluster that a restore has replaced.
 type former struct {
 	etcd  Asker
+	meet  meetFunc
 	clock clock.PassiveClock
 	// endpoints are those of the members before the restore that created cluster. unlisted says why they are not known.
 	cluster   uint64
@@ -47,7 +51,12 @@ type former struct {
 // NewFormer returns the controller that reports a split brain (rule R17.1). Hosts that were lost at a restore ask
 // only the addresses that they knew, so they can start their cluster again without hearing of this one.
 func NewFormer(etcd Asker, clock clock.PassiveClock) pass.Controller {
-	f := &former{etcd: etcd, clock: clock}
+	return NewFormerWith(etcd, etcdclient.Meet, clock)
+}
+
+// NewFormerWith is NewFormer with another way to see the certificate of a host.
+func NewFormerWith(etcd Asker, meet meetFunc, clock clock.PassiveClock) pass.Controller {
+	f := &former{etcd: etcd, meet: meet, clock: clock}
 	return pass.Controller{Name: formerName, Act: f.act, Conditions: f.conditions}
 }
 
@@ -109,7 +118,7 @@ func (f *former) ask(ctx context.Context, members []etcdclient.Member) (found, d
 			case err == nil && header.ClusterID != f.cluster && status.Leader != 0:
 				serving[i] = u.Hostname()
 			case err != nil && !rejoined:
-				if presented, _ := etcdclient.Meet(ctx, u.Host, tls.Certificate{}); presented != nil {
+				if presented, _ := f.meet(ctx, u.Host, tls.Certificate{}); presented != nil {
 					unverified[i] = u.Hostname()
 				}
 			}

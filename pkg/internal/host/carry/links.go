@@ -2,7 +2,6 @@ package carry
 
 import (
 	"context"
-	"crypto/tls"
 	"log/slog"
 	"sync"
 	"time"
@@ -24,11 +23,13 @@ const (
 	maxLinks = 32
 )
 
+// NewProbe returns a function that takes one sample of a link, and one that releases its connection.
+type NewProbe func(address string) (probe func(context.Context) Sample, release func())
+
 // Links measures the links from this host to the peer ports that it was asked about.
 type Links struct {
-	ctx context.Context
-	// newProbe returns a function that takes one sample of a link, and one that releases its connection.
-	newProbe func(address string) (probe func(context.Context) sample, release func())
+	ctx      context.Context
+	newProbe NewProbe
 
 	mu    sync.Mutex
 	links map[string]*link
@@ -47,12 +48,9 @@ type link struct {
 	stop                  context.CancelFunc
 }
 
-// NewLinks returns Links that measure until ctx ends. config returns a certificate that the peers accept from this host.
-func NewLinks(ctx context.Context, config func() (*tls.Config, error)) *Links {
-	return &Links{ctx: ctx, links: map[string]*link{}, newProbe: func(address string) (func(context.Context) sample, func()) {
-		p := &prober{address: address, config: config}
-		return p.probe, p.close
-	}}
+// NewLinks returns Links that measure until ctx ends.
+func NewLinks(ctx context.Context, newProbe NewProbe) *Links {
+	return &Links{ctx: ctx, links: map[string]*link{}, newProbe: newProbe}
 }
 
 // Weakness returns why the link to host:port cannot carry the quorum; empty if it can. If the peer answers, it waits a
@@ -114,7 +112,7 @@ func (l *Links) run(ctx context.Context, address string, watched *link) {
 		if weakness != logged {
 			logged = weakness
 			slog.Info("whether a link can carry the quorum has changed", "peer", address, "carries", weakness == "", "weakness", weakness,
-				"requestTime", s.took, "requestBytes", paddingBytes, "retransmittedBytes", s.resent, "roundTrip", s.roundTrip, "error", s.err)
+				"requestTime", s.Took, "requestBytes", paddingBytes, "retransmittedBytes", s.Resent, "roundTrip", s.RoundTrip, "error", s.Err)
 		}
 		if !sleep(ctx, pause) {
 			return
@@ -123,25 +121,25 @@ func (l *Links) run(ctx context.Context, address string, watched *link) {
 }
 
 // take records a sample, and returns the time until the next one.
-func (l *link) take(s sample, now time.Time, took time.Duration) (pause time.Duration) {
-	if s.refused {
+func (l *link) take(s Sample, now time.Time, took time.Duration) (pause time.Duration) {
+	if s.Refused {
 		l.takeRefusal(now)
 		return retryInterval
 	}
 	l.refusedSince, pause = time.Time{}, max(linkInterval-took, 0)
-	answered, delayed := s.err == nil, s.roundTrip >= linkDeadline/2
-	good := answered && s.took <= linkDeadline
+	answered, delayed := s.Err == nil, s.RoundTrip >= linkDeadline/2
+	good := answered && s.Took <= linkDeadline
 	// If the peer's kernel has acknowledged everything in time, etcd stalls there. Its own host knows that.
-	if connected := s.took > 0 || s.connect == atOnce; !good && connected && !delayed && s.resent < tailBytes && s.connect != afterLoss {
+	if connected := s.Took > 0 || s.Connect == AtOnce; !good && connected && !delayed && s.Resent < tailBytes && s.Connect != AfterLoss {
 		if !l.last.IsZero() {
 			l.last = now
 		}
 		return pause
 	}
-	if answered || s.connect != atOnce {
+	if answered || s.Connect != AtOnce {
 		delete(l.strikes, facts.WeakSize)
 	}
-	if l.clean++; !good || s.resent > 0 || s.connect == afterLoss {
+	if l.clean++; !good || s.Resent > 0 || s.Connect == AfterLoss {
 		l.clean = 0
 	}
 	switch {
@@ -151,9 +149,9 @@ func (l *link) take(s sample, now time.Time, took time.Duration) (pause time.Dur
 	case !good && delayed:
 		// Beside that much delay, the kernel also retransmits what was not lost.
 		l.strike(facts.WeakDelay, now, delayedSamples)
-	case s.connect == afterLoss, answered && s.resent >= paddingBytes/5:
+	case s.Connect == AfterLoss, answered && s.Resent >= paddingBytes/5:
 		l.strike(facts.WeakLoss, now, lossySamples)
-	case !answered && s.connect == atOnce:
+	case !answered && s.Connect == AtOnce:
 		// Small packets have passed in both directions, and large ones have not.
 		l.strike(facts.WeakSize, now, stalledSamples)
 	}
@@ -174,5 +172,26 @@ func (l *link) takeRefusal(now time.Time) {
 	}
 	if l.refused = now; l.refusedAgain {
 		l.blame(facts.WeakRecovering, now)
+	}
+}
+
+// JudgeLink joins the error of one attempt with what the host has measured before. One success opens nothing.
+func JudgeLink(l *facts.Link, failure string, weakness facts.Weakness) {
+	l.Reaches, l.Error, l.Weakness = facts.False, facts.OneLine(failure), weakness
+	switch {
+	case weakness.Lasting() != "":
+		// Attempts succeed now and then, and the report must not change with them.
+		l.Error = "the host has measured this fault: " + facts.OneLine(string(weakness))
+	case failure != "" && weakness == facts.WeakRecovering:
+		l.Weakness = facts.WeakSilent
+	case failure != "":
+	case weakness == "":
+		l.Reaches = facts.True
+	case weakness == facts.WeakStarting:
+		l.Reaches = facts.Unknown
+	case weakness == facts.WeakSilent:
+		l.Error = "a small request is answered, and a large one is not"
+	default:
+		l.Error = "it has failed within the last minute"
 	}
 }

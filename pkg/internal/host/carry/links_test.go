@@ -21,9 +21,9 @@ import (
 type network func(since time.Duration) sample
 
 var (
-	good    = sample{took: time.Millisecond}
-	timeout = sample{err: os.ErrDeadlineExceeded, took: stepTimeout, resent: 1448}
-	refused = sample{err: syscall.ECONNREFUSED, refused: true}
+	good    = Sample{Took: time.Millisecond}
+	timeout = Sample{Err: os.ErrDeadlineExceeded, Took: stepTimeout, Resent: 1448}
+	refused = Sample{Err: syscall.ECONNREFUSED, Refused: true}
 )
 
 // measure returns the weakness of a link in each second.
@@ -32,10 +32,10 @@ func measure(t *testing.T, seconds int, n network) (found []facts.Weakness) {
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
 		began := time.Now()
-		links := &Links{ctx: ctx, links: map[string]*link{}, newProbe: func(string) (func(context.Context) sample, func()) {
-			return func(ctx context.Context) sample {
+		links := &Links{ctx: ctx, links: map[string]*link{}, newProbe: func(string) (func(context.Context) Sample, func()) {
+			return func(ctx context.Context) Sample {
 				s := n(time.Since(began))
-				sleep(ctx, s.took)
+				sleep(ctx, s.Took)
 				return s
 			}, func() {}
 		}}
@@ -50,11 +50,11 @@ func measure(t *testing.T, seconds int, n network) (found []facts.Weakness) {
 // losing drops a share of the packets of that size, and retransmits them in time.
 func losing(share float64, packetBytes uint64) network {
 	random := rand.New(rand.NewPCG(1, 2))
-	return func(time.Duration) sample {
+	return func(time.Duration) Sample {
 		s := good
 		for left := paddingBytes / packetBytes; left > 0; {
 			if random.Float64() < share {
-				s.resent += packetBytes
+				s.Resent += packetBytes
 			} else {
 				left--
 			}
@@ -63,10 +63,10 @@ func losing(share float64, packetBytes uint64) network {
 	}
 }
 
-func always(s sample) network { return func(time.Duration) sample { return s } }
+func always(s Sample) network { return func(time.Duration) Sample { return s } }
 
 func between(from, to time.Duration, n network) network {
-	return func(at time.Duration) sample {
+	return func(at time.Duration) Sample {
 		if from <= at && at < to {
 			return n(at)
 		}
@@ -75,7 +75,7 @@ func between(from, to time.Duration, n network) network {
 }
 
 func flapping(down, every time.Duration) network {
-	return func(at time.Duration) sample { return between(0, down, always(timeout))(at % every) }
+	return func(at time.Duration) Sample { return between(0, down, always(timeout))(at % every) }
 }
 
 func TestAHalfBrokenLinkIsNamedAndTheNameDoesNotFlap(t *testing.T) {
@@ -85,16 +85,16 @@ func TestAHalfBrokenLinkIsNamedAndTheNameDoesNotFlap(t *testing.T) {
 	}{
 		"30 % loss":            {losing(0.3, 1448), facts.WeakLoss},
 		"30 % of jumbo frames": {losing(0.3, 8948), facts.WeakLoss},
-		"lost SYNs":            {always(sample{err: os.ErrDeadlineExceeded, took: stepTimeout, connect: afterLoss}), facts.WeakLoss},
-		"large frames":         {always(sample{err: os.ErrDeadlineExceeded, took: stepTimeout, connect: atOnce, resent: 9000}), facts.WeakSize},
-		"delay":                {always(sample{took: linkDeadline + 1, roundTrip: linkDeadline / 2}), facts.WeakDelay},
+		"lost SYNs":            {always(Sample{Err: os.ErrDeadlineExceeded, Took: stepTimeout, Connect: AfterLoss}), facts.WeakLoss},
+		"large frames":         {always(Sample{Err: os.ErrDeadlineExceeded, Took: stepTimeout, Connect: AtOnce, Resent: 9000}), facts.WeakSize},
+		"delay":                {always(Sample{Took: linkDeadline + 1, RoundTrip: linkDeadline / 2}), facts.WeakDelay},
 		"down for 5 s of 15":   {flapping(5*time.Second, 15*time.Second), facts.WeakUnsteady},
 		"down for 10 s of 30":  {flapping(10*time.Second, 30*time.Second), facts.WeakUnsteady},
-		"retransmissions after each outage": {func(at time.Duration) sample {
-			return []sample{timeout, {took: time.Second, resent: paddingBytes, connect: afterLoss}, good, good, good}[at/(3*time.Second)%5]
+		"retransmissions after each outage": {func(at time.Duration) Sample {
+			return []Sample{timeout, {Took: time.Second, Resent: paddingBytes, Connect: AfterLoss}, good, good, good}[at/(3*time.Second)%5]
 		}, facts.WeakUnsteady},
 		"so much delay that SYNs are repeated": {
-			always(sample{err: os.ErrDeadlineExceeded, took: stepTimeout, connect: afterLoss, roundTrip: 2 * time.Second}), facts.WeakDelay,
+			always(Sample{Err: os.ErrDeadlineExceeded, Took: stepTimeout, Connect: AfterLoss, RoundTrip: 2 * time.Second}), facts.WeakDelay,
 		},
 		"a cut": {always(timeout), facts.WeakSilent},
 	} {
@@ -114,9 +114,9 @@ func TestAPoorLinkCarries(t *testing.T) {
 	for name, n := range map[string]network{
 		"1 % loss":                 losing(0.01, 1448),
 		"1 % of jumbo frames":      losing(0.01, 8948),
-		"much delay":               always(sample{took: linkDeadline, roundTrip: linkDeadline / 2}),
-		"busy processors":          between(time.Minute, 5*time.Minute, always(sample{took: 2 * linkDeadline, resent: 87})),
-		"a peer whose etcd stalls": between(time.Minute, 5*time.Minute, always(sample{err: os.ErrDeadlineExceeded, took: stepTimeout})),
+		"much delay":               always(Sample{Took: linkDeadline, RoundTrip: linkDeadline / 2}),
+		"busy processors":          between(time.Minute, 5*time.Minute, always(Sample{Took: 2 * linkDeadline, Resent: 87})),
+		"a peer whose etcd stalls": between(time.Minute, 5*time.Minute, always(Sample{Err: os.ErrDeadlineExceeded, Took: stepTimeout})),
 		"a short outage":           between(time.Minute, time.Minute+2*time.Second, always(timeout)),
 	} {
 		for second, weakness := range measure(t, 600, n) {
@@ -128,9 +128,9 @@ func TestAPoorLinkCarries(t *testing.T) {
 }
 
 func TestARebootOfThePeerDoesNotSitOutTheWindow(t *testing.T) {
-	found := measure(t, 300, func(at time.Duration) sample {
+	found := measure(t, 300, func(at time.Duration) Sample {
 		// The host is off, then it is up, then etcd listens and opens its database.
-		return []sample{good, timeout, refused, {err: os.ErrDeadlineExceeded, took: stepTimeout, connect: atOnce}, good}[at/time.Minute]
+		return []Sample{good, timeout, refused, {Err: os.ErrDeadlineExceeded, Took: stepTimeout, Connect: AtOnce}, good}[at/time.Minute]
 	})
 	if found[100] != facts.WeakSilent || found[200] != facts.WeakStarting || found[245] != "" {
 		t.Errorf("got %q, %q and %q", found[100], found[200], found[245])
@@ -138,12 +138,12 @@ func TestARebootOfThePeerDoesNotSitOutTheWindow(t *testing.T) {
 }
 
 func TestAFirewallThatRejectsNowAndThenIsNoRestart(t *testing.T) {
-	found := measure(t, 300, func(at time.Duration) sample { return []sample{good, refused, refused}[at/(10*time.Second)%3] })
+	found := measure(t, 300, func(at time.Duration) Sample { return []Sample{good, refused, refused}[at/(10*time.Second)%3] })
 	if again := slices.Index(found[43:], ""); found[35] != "" || again >= 0 {
 		t.Errorf("got %q after the first time, and it carries again %d s after the second", found[35], again)
 	}
-	found = measure(t, 300, func(at time.Duration) sample {
-		return []sample{good, good, good, good, good, refused}[at/(9*time.Second)%6]
+	found = measure(t, 300, func(at time.Duration) Sample {
+		return []Sample{good, good, good, good, good, refused}[at/(9*time.Second)%6]
 	})
 	if again := slices.Index(found[105:], ""); again >= 0 {
 		t.Errorf("with 45 s between the times, it carries again %d s after the second", again)
@@ -152,8 +152,8 @@ func TestAFirewallThatRejectsNowAndThenIsNoRestart(t *testing.T) {
 
 func TestAMemberThatJoinsAgainAtItsAddressDoesNotSitOutTheWindow(t *testing.T) {
 	// It waits to be added, catches up, and restarts.
-	found := measure(t, 40, func(at time.Duration) sample {
-		return []sample{good, refused, refused, refused, good, good, refused, good}[min(at/(5*time.Second), 7)]
+	found := measure(t, 40, func(at time.Duration) Sample {
+		return []Sample{good, refused, refused, refused, good, good, refused, good}[min(at/(5*time.Second), 7)]
 	})
 	if found[37] != "" {
 		t.Errorf("got %q", found[37])
@@ -165,10 +165,10 @@ func TestOnlyPeersThatAreNoLongerAskedAboutAreForgotten(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
 		var started, running atomic.Int32
-		links := &Links{ctx: ctx, links: map[string]*link{}, newProbe: func(string) (func(context.Context) sample, func()) {
+		links := &Links{ctx: ctx, links: map[string]*link{}, newProbe: func(string) (func(context.Context) Sample, func()) {
 			started.Add(1)
 			running.Add(1)
-			return func(context.Context) sample { return good }, func() { running.Add(-1) }
+			return func(context.Context) Sample { return good }, func() { running.Add(-1) }
 		}}
 		ask := func(after time.Duration, peers ...string) {
 			time.Sleep(after)
@@ -202,16 +202,40 @@ func TestAProbeIsLargeAndKeepsItsConnectionForAWhile(t *testing.T) {
 		return server.Client().Transport.(*http.Transport).TLSClientConfig, nil
 	}}
 	for i := range requestsPerConnection + 1 {
-		if s := p.probe(t.Context()); s.err != nil || (s.connect == atOnce) != (i%requestsPerConnection == 0) || padding.Load() != paddingBytes {
+		if s := p.probe(t.Context()); s.Err != nil || (s.Connect == AtOnce) != (i%requestsPerConnection == 0) || padding.Load() != paddingBytes {
 			t.Fatalf("sample %d: %+v, with %d bytes", i, s, padding.Load())
 		}
 	}
 	server.CloseClientConnections()
-	if s := p.probe(t.Context()); s.err != nil {
-		t.Errorf("after the peer has closed the connection: %v", s.err)
+	if s := p.probe(t.Context()); s.Err != nil {
+		t.Errorf("after the peer has closed the connection: %v", s.Err)
 	}
 	server.Close()
-	if s := p.probe(t.Context()); !s.refused {
+	if s := p.probe(t.Context()); !s.Refused {
 		t.Errorf("after the peer has stopped: %+v", s)
+	}
+}
+
+// R21.6: one good attempt opens nothing.
+func TestALinkCountsOnlyIfItWorksNowAndHasWorkedThroughout(t *testing.T) {
+	for _, test := range []struct {
+		failure        string
+		measured, kept facts.Weakness
+		want           facts.Fact
+	}{
+		{"", "", "", facts.True},
+		{"", facts.WeakStarting, facts.WeakStarting, facts.Unknown},
+		{"", facts.WeakRecovering, facts.WeakRecovering, facts.False},
+		{"", facts.WeakSilent, facts.WeakSilent, facts.False},
+		{"", facts.WeakSize, facts.WeakSize, facts.False},
+		{"", "OfALaterRelease", "OfALaterRelease", facts.False},
+		{"timeout", "", "", facts.False},
+		{"timeout", facts.WeakStarting, facts.WeakStarting, facts.False},
+		{"timeout", facts.WeakRecovering, facts.WeakSilent, facts.False},
+	} {
+		var l facts.Link
+		if JudgeLink(&l, test.failure, test.measured); l.Reaches != test.want || l.Weakness != test.kept || (l.Error != "") != test.want.Fails() {
+			t.Errorf("%+v: got %+v", test, l)
+		}
 	}
 }

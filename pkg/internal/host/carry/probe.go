@@ -30,21 +30,21 @@ type connectResult uint8
 const (
 	// notConnected: it failed, or the last connection was used again.
 	notConnected connectResult = iota
-	atOnce
-	afterLoss
+	AtOnce
+	AfterLoss
 )
 
-// sample is one large request over a link.
-type sample struct {
-	err error
-	// refused: the peer's host answers that nothing listens.
-	refused bool
-	connect connectResult
-	// took is the time of the request alone, and resent is what the kernel had to send again.
-	took   time.Duration
-	resent uint64
-	// roundTrip is the kernel's estimate.
-	roundTrip time.Duration
+// Sample is one large request over a link.
+type Sample struct {
+	Err error
+	// Refused: the peer's host answers that nothing listens.
+	Refused bool
+	Connect connectResult
+	// Took is the time of the request alone, and Resent is what the kernel had to send again.
+	Took   time.Duration
+	Resent uint64
+	// RoundTrip is the kernel's estimate.
+	RoundTrip time.Duration
 }
 
 // tcpInfo is what the kernel knows of a connection.
@@ -52,6 +52,14 @@ type tcpInfo struct {
 	resentPackets uint32
 	resentBytes   uint64
 	roundTrip     time.Duration
+}
+
+// OverTCP probes real peer ports. config returns a certificate that the peers accept from this host.
+func OverTCP(config func() (*tls.Config, error)) NewProbe {
+	return func(address string) (func(context.Context) Sample, func()) {
+		p := &prober{address: address, config: config}
+		return p.probe, p.close
+	}
 }
 
 type prober struct {
@@ -64,26 +72,26 @@ type prober struct {
 	resent   uint64
 }
 
-func (p *prober) probe(ctx context.Context) (s sample) {
+func (p *prober) probe(ctx context.Context) (s Sample) {
 	if p.requests >= requestsPerConnection {
 		p.close()
 	}
 	reused := p.tcp != nil
 	if !reused {
-		s.connect, s.err = p.connect(ctx)
-		s.refused = errors.Is(s.err, syscall.ECONNREFUSED)
+		s.Connect, s.Err = p.connect(ctx)
+		s.Refused = errors.Is(s.Err, syscall.ECONNREFUSED)
 	}
-	if began := time.Now(); s.err == nil {
-		s.err = p.request()
-		s.took = time.Since(began)
+	if began := time.Now(); s.Err == nil {
+		s.Err = p.request()
+		s.Took = time.Since(began)
 	}
 	if p.tcp != nil {
 		info := readTCPInfo(p.tcp)
-		s.resent, s.roundTrip, p.resent = info.resentBytes-min(p.resent, info.resentBytes), info.roundTrip, info.resentBytes
+		s.Resent, s.RoundTrip, p.resent = info.resentBytes-min(p.resent, info.resentBytes), info.roundTrip, info.resentBytes
 	}
-	if s.err != nil {
+	if s.Err != nil {
 		p.close()
-		if reused && !errors.Is(s.err, os.ErrDeadlineExceeded) {
+		if reused && !errors.Is(s.Err, os.ErrDeadlineExceeded) {
 			// The peer has closed the connection, which says nothing about the link.
 			return p.probe(ctx)
 		}
@@ -102,9 +110,9 @@ func (p *prober) connect(ctx context.Context) (connectResult, error) {
 		return notConnected, err
 	}
 	p.tcp = conn.(*net.TCPConn)
-	result := atOnce
+	result := AtOnce
 	if readTCPInfo(p.tcp).resentPackets > 0 {
-		result = afterLoss
+		result = AfterLoss
 	}
 	config = config.Clone()
 	config.ServerName, _, _ = net.SplitHostPort(p.address)
