@@ -21,8 +21,8 @@ const (
 	dialTimeout   = time.Second
 	// failuresToTakeOut keeps one slow answer from cutting every connection.
 	failuresToTakeOut = 2
-	// acceptInterval spreads the handshakes when a member stops. A real API server does not move that member's 70
-	// connections to another one.
+	// acceptInterval spreads the handshakes when an endpoint's 70 connections move to another member. A real API server
+	// makes them while it starts.
 	acceptInterval = 20 * time.Millisecond
 	// apiCheckTimeout is longer than the 2 s that an API server's /readyz waits for etcd.
 	apiCheckTimeout = 4 * time.Second
@@ -234,12 +234,16 @@ func (g *Gateway) Serve(ctx context.Context, listener net.Listener) error {
 // enough, so that gRPC spreads the requests of every resource as in a real cluster.
 func (g *Gateway) ServeEndpoint(ctx context.Context, listener net.Listener) error {
 	return g.serve(ctx, listener, func() *backend {
-		time.Sleep(acceptInterval)
-		return g.memberBehind(listener)
+		b := g.memberBehind(listener)
+		if b != nil {
+			time.Sleep(acceptInterval)
+		}
+		return b
 	})
 }
 
-// memberBehind keeps an endpoint's member unless that is not ready, or another one has fewer endpoints.
+// memberBehind keeps an endpoint's member unless another one has fewer endpoints. While that member is down, the endpoint
+// refuses connections, as in a real cluster: their handshakes would stall a member that the quorum now needs.
 func (g *Gateway) memberBehind(endpoint net.Listener) *backend {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -251,6 +255,9 @@ func (g *Gateway) memberBehind(endpoint net.Listener) *backend {
 	}
 	ready, best := g.ready(), g.endpoints[endpoint]
 	if !slices.Contains(ready, best) {
+		if g.backends[best] != nil && !slices.ContainsFunc(ready, func(address string) bool { return others[address] == 0 }) {
+			return nil
+		}
 		best = ""
 	}
 	for _, address := range ready {

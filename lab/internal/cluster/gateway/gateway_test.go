@@ -165,9 +165,13 @@ func TestEachEndpointLeadsToAMemberOfItsOwn(t *testing.T) {
 	}
 	expect(2, a.address, b.address)
 	a.ready.Store(false)
-	expect(1, b.address, b.address)
+	expect(1, "", b.address)
 	a.ready.Store(true)
 	expect(2, a.address, b.address)
+	if err := g.Set(t.Context(), []string{b.address}); err != nil {
+		t.Fatal(err)
+	}
+	expect(1, b.address, b.address)
 }
 
 func TestGatewayWithoutReadyMembersRefuses(t *testing.T) {
