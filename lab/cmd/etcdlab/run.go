@@ -12,7 +12,6 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -184,22 +183,12 @@ func recordingsBelow(folder string) error {
 	return usageError{fmt.Errorf("there is one in %s", strings.Join(found, ", "))}
 }
 
-// read finds and parses a scenario by name or as a file.
+// read is scenario.Read for one that the lab can play.
 func read(argument string, seed int64) (*scenario.Scenario, string, error) {
-	name, data, err := argument, []byte(nil), error(nil)
-	if slices.Contains(scenario.Builtin(), argument) {
-		data, err = scenario.BuiltinSource(argument)
-		name += ".yaml"
-	} else {
-		data, err = os.ReadFile(argument)
-		if errors.Is(err, os.ErrNotExist) && !strings.ContainsAny(argument, "/.") {
-			_, err = scenario.BuiltinSource(argument)
-		}
+	parsed, name, err := scenario.Read(argument, seed)
+	if err == nil && parsed.NeedsSimulation() {
+		err = fmt.Errorf("%s intercepts or loses requests, which only the simulation can do: run `make simulate ARGS=%s`", name, argument)
 	}
-	if err != nil {
-		return nil, "", usageError{err}
-	}
-	parsed, err := scenario.Parse(name, data, seed)
 	if err != nil {
 		return nil, "", usageError{err}
 	}

@@ -2,14 +2,20 @@ package installed
 
 import (
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
+	"net/netip"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"time"
+
+	configv1 "github.com/openshift/api/config/v1"
+	"github.com/openshift/library-go/pkg/crypto"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/certs"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/members"
@@ -17,6 +23,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hosts"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/install"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/targetconfig"
 )
 
 const revision = 1
@@ -76,13 +83,12 @@ func (e *Etcd) Install(ctx context.Context, host *hosts.Host, addresses []string
 		files["revision/etcd-all-bundles/"+name] = bundle
 		files["host/configmaps/etcd-all-bundles/"+name] = bundle
 	}
-	for kind, authority := range map[string]*certs.Authority{"etcd-peer": e.Server, "etcd-serving": e.Server, "etcd-serving-metrics": e.metrics} {
-		pair, err := authority.Issue(subjectOf(host), time.Now())
-		if err != nil {
-			return err
-		}
-		files["host/secrets/"+kind+"/tls.crt"], files["host/secrets/"+kind+"/tls.key"] = string(pair.Certificate), string(pair.Key)
-		e.issued[kind+"-"+host.Name] = pair
+	if err := e.Issue(host.Name, host.Addresses); err != nil {
+		return err
+	}
+	for _, leaf := range install.Leaves {
+		pair, directory := e.issued[leaf.Kind+"-"+host.Name], "host/secrets/"+leaf.Kind
+		files[directory+"/tls.crt"], files[directory+"/tls.key"] = string(pair.Certificate), string(pair.Key)
 	}
 	input := filepath.Join(e.folder, host.Name)
 	for name, text := range files {
@@ -106,8 +112,18 @@ func (e *Etcd) Install(ctx context.Context, host *hosts.Host, addresses []string
 	})
 }
 
+// Issue makes the certificates of a host, which Objects then has.
+func (e *Etcd) Issue(host string, addresses []netip.Addr) (err error) {
+	for kind, authority := range map[string]*certs.Authority{"etcd-peer": e.Server, "etcd-serving": e.Server, "etcd-serving-metrics": e.metrics} {
+		if e.issued[kind+"-"+host], err = authority.Issue(subjectOf(addresses), time.Now()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // subjectOf has the names that the operator wants in a member's certificates.
-func subjectOf(host *hosts.Host) certs.Subject {
+func subjectOf(addresses []netip.Addr) certs.Subject {
 	subject := certs.Subject{
 		CommonName: "127.0.0.1",
 		DNSNames: []string{
@@ -115,8 +131,25 @@ func subjectOf(host *hosts.Host) certs.Subject {
 		},
 		Addresses: []net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback},
 	}
-	for _, address := range host.Addresses {
+	for _, address := range addresses {
 		subject.Addresses = append(subject.Addresses, address.AsSlice())
 	}
 	return subject
+}
+
+// Settings are those of a cluster for which nobody has set anything: with others the
+// operator would begin with a new revision.
+func Settings(ipv6 bool) targetconfig.Settings {
+	profile := configv1.TLSProfiles[configv1.TLSProfileIntermediateType]
+	names := crypto.OpenSSLToIANACipherSuites(profile.Ciphers)
+	var ciphers []string
+	for _, suite := range tls.CipherSuites() {
+		if slices.Contains(names, suite.Name) && slices.Contains(suite.SupportedVersions, tls.VersionTLS12) {
+			ciphers = append(ciphers, suite.Name)
+		}
+	}
+	return targetconfig.Settings{
+		Image: "etcd", LogLevel: "info", Family: map[bool]string{false: "IPv4", true: "IPv6"}[ipv6],
+		Heartbeat: 100, Election: 1000, Quota: 8 << 30, MinTLSVersion: "TLS1.2", CipherSuites: ciphers,
+	}
 }

@@ -10,10 +10,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"text/template"
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -323,4 +325,19 @@ func decode(reader io.Reader) ([]*unstructured.Unstructured, error) {
 			all = append(all, object)
 		}
 	}
+}
+
+// Deployment returns the operator's from a directory of manifests, with images and versions filled in as a release does.
+func Deployment(manifests, image string) (*appsv1.Deployment, error) {
+	var deployment appsv1.Deployment
+	text, err := os.ReadFile(filepath.Join(manifests, "0000_20_etcd-operator_06_deployment.yaml"))
+	if err == nil {
+		const placeholder = "0.0.1-snapshot"
+		release := strings.NewReplacer("etcd-operator:"+placeholder, image, "etcd:"+placeholder, "etcd", placeholder, Version)
+		err = yaml.UnmarshalStrict([]byte(release.Replace(string(text))), &deployment)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the operator's Deployment: %w", err)
+	}
+	return &deployment, nil
 }

@@ -8,13 +8,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/payload"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/hostinit"
@@ -63,17 +61,11 @@ func (p *Plane) deployOperator(ctx context.Context) error {
 	return nil
 }
 
-// readDeployment returns the Deployment of the manifests, with images and versions filled in as a release does.
+// readDeployment returns the Deployment of the manifests, as the options want it.
 func (p *Plane) readDeployment() (*appsv1.Deployment, error) {
-	var deployment appsv1.Deployment
-	text, err := os.ReadFile(filepath.Join(p.options.Programs, "manifests", "0000_20_etcd-operator_06_deployment.yaml"))
-	if err == nil {
-		const placeholder = "0.0.1-snapshot"
-		release := strings.NewReplacer("etcd-operator:"+placeholder, p.firstImage(), "etcd:"+placeholder, "etcd", placeholder, payload.Version)
-		err = yaml.UnmarshalStrict([]byte(release.Replace(string(text))), &deployment)
-	}
+	deployment, err := payload.Deployment(filepath.Join(p.options.Programs, "manifests"), p.firstImage())
 	if err != nil {
-		return nil, fmt.Errorf("read the operator's Deployment: %w", err)
+		return nil, err
 	}
 	if p.operatorStopped() != nil {
 		deployment.Spec.Replicas = new(int32(0))
@@ -86,7 +78,7 @@ func (p *Plane) readDeployment() (*appsv1.Deployment, error) {
 			},
 		}}
 	}
-	return &deployment, nil
+	return deployment, nil
 }
 
 // scaleOperator starts or stops the operator as `oc scale` does.

@@ -2,7 +2,6 @@ package plane
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"maps"
@@ -11,8 +10,6 @@ import (
 	"slices"
 	"time"
 
-	configv1 "github.com/openshift/api/config/v1"
-	"github.com/openshift/library-go/pkg/crypto"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -35,7 +32,7 @@ const memberProgram = "etcd-member"
 // installEtcd gives the first hosts what they would have of an etcd that was installed
 // earlier.
 func (p *Plane) installEtcd(ctx context.Context, first []*hosts.Host) error {
-	pod, err := targetconfig.Pod(p.etcdSettings())
+	pod, err := targetconfig.Pod(installed.Settings(p.options.Families[0] == IPv6))
 	if err != nil {
 		return err
 	}
@@ -79,23 +76,6 @@ func (p *Plane) etcdSince() time.Time {
 		return p.began
 	}
 	return p.began.Add(p.options.CertificatesLive - certs.Lifetime)
-}
-
-// etcdSettings are those of a cluster for which nobody has set anything: with others the
-// operator would begin with a new revision.
-func (p *Plane) etcdSettings() targetconfig.Settings {
-	profile := configv1.TLSProfiles[configv1.TLSProfileIntermediateType]
-	names := crypto.OpenSSLToIANACipherSuites(profile.Ciphers)
-	var ciphers []string
-	for _, suite := range tls.CipherSuites() {
-		if slices.Contains(names, suite.Name) && slices.Contains(suite.SupportedVersions, tls.VersionTLS12) {
-			ciphers = append(ciphers, suite.Name)
-		}
-	}
-	return targetconfig.Settings{
-		Image: "etcd", LogLevel: "info", Family: map[Family]string{IPv4: "IPv4", IPv6: "IPv6"}[p.options.Families[0]],
-		Heartbeat: 100, Election: 1000, Quota: 8 << 30, MinTLSVersion: "TLS1.2", CipherSuites: ciphers,
-	}
 }
 
 // publishEtcd creates what the API has of an etcd that was installed earlier.

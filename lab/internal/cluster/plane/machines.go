@@ -118,23 +118,7 @@ func (p *Plane) startMachineSets() error {
 // machineOf describes a host as a Machine. What webhooks would default is
 // written out, since there are none.
 func machineOf(host *hosts.Host) *unstructured.Unstructured {
-	return &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "machine.openshift.io/v1beta1",
-		"kind":       "Machine",
-		"metadata": map[string]any{
-			"name":      host.Name,
-			"namespace": machineNamespace,
-			"labels": map[string]any{
-				"machine.openshift.io/cluster-api-cluster":      "lab",
-				"machine.openshift.io/cluster-api-machine-role": string(host.Role),
-				"machine.openshift.io/cluster-api-machine-type": string(host.Role),
-				"machine.openshift.io/zone":                     host.Zone,
-			},
-		},
-		"spec": map[string]any{
-			"providerSpec": map[string]any{"value": map[string]any{"apiVersion": "lab/v1", "kind": "HostSpec"}},
-		},
-	}}
+	return payload.Machine(host.Name, string(host.Role), host.Zone)
 }
 
 // MachineStatus is how a Machine is.

@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"errors"
 	"fmt"
 	"syscall"
 	"time"
@@ -37,6 +38,7 @@ type Host interface {
 	StopKubelet() error
 	StartKubelet() error
 	LoseManifest() error
+	LoseData() error
 	HoldBoot() error
 	NewAddress() error
 	AddAddress() error
@@ -172,6 +174,12 @@ var All = []Fault{
 	{
 		Act:    Act{Name: "lose-manifest", Help: "delete the manifest of etcd's pod; the operator has to install it again", Do: Host.LoseManifest},
 		Effect: Down, OnEtcd: true, Often: 1,
+	},
+	{
+		Act: Act{Name: "lose-data", Help: "delete the member's data and kill etcd; the operator has to repair it", Do: func(h Host) error {
+			return errors.Join(h.Signal("etcd", unix.SIGSTOP), h.LoseData(), h.Signal("etcd", unix.SIGKILL))
+		}},
+		Effect: Down, OnEtcd: true,
 	},
 	{
 		Act:    Act{Name: "new-address", Help: "give the host other IP addresses; one that runs is rebooted for that", Do: Host.NewAddress},

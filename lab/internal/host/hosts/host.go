@@ -349,6 +349,11 @@ func (h *Host) LoseManifest() error {
 	})
 }
 
+// LoseData deletes the data of the member.
+func (h *Host) LoseData() error {
+	return h.OnDisk(func(string) error { return os.RemoveAll(filepath.Join(h.dataDirectory(), "member")) })
+}
+
 // OnDisk does something with the host's root folder, which is not removed meanwhile. A
 // host without a disk is unknown.
 func (h *Host) OnDisk(do func(root string) error) error {

@@ -235,14 +235,10 @@ func kindOf(step scenario.Step) string {
 		if _, undone := faults.Named(step.Kind); undone {
 			return ""
 		}
-	case *scenario.Run:
-		switch {
-		case slices.Contains(action.Command, "delete") && slices.Contains(action.Command, "secret"):
-			return "delete secret"
-		case slices.Contains(action.Command, "delete"):
+	case *scenario.Delete:
+		if action.Object.Kind == "Pod" {
 			return "delete guard"
 		}
-	case *scenario.Delete:
 		if action.Machine == "" {
 			return "delete " + strings.ToLower(action.Object.Kind)
 		}

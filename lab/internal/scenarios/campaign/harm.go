@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/faults"
@@ -56,7 +57,7 @@ func (w *walker) fault(f faults.Fault) {
 // etcdRuns waits for the host's etcd: one whose host was powered on a moment ago is not
 // back yet.
 func (w *walker) etcdRuns(h *host) {
-	w.step(`run: {command: [sh, -c, 'grep -qzxe "ETCD_NAME=%s" /proc/[0-9]*/environ 2>/dev/null'], within: 1m}`, h.name)
+	w.step("wait: {until: 'etcdRuns(%q)', within: 1m}", h.name)
 }
 
 // cutLink cuts the link between two hosts. Both stay free for other moves.
@@ -90,8 +91,7 @@ func (w *walker) wipe() {
 	h := pick(w.random, w.voting())
 	w.recovered()
 	w.etcdRuns(h)
-	w.step("run: {command: [sh, -c, 'rm -r hosts/%s/root/var/lib/etcd/member']}", h.name)
-	w.step("kill-etcd: {host: %s}", h.name)
+	w.step("lose-data: {host: %s}", h.name)
 	w.step("wait: {until: 'not member(%q).healthy', within: 1m}", h.name)
 	w.fragile, h.votes = true, false
 	w.begin(h, harm, func() {
@@ -158,10 +158,16 @@ func (w *walker) strip() {
 func (w *walker) deleteGuard() {
 	h := pick(w.random, w.free())
 	h.unguarded = true
-	w.step("run: {command: [kubectl, -n, openshift-etcd, delete, pod, etcd-guard-%s, --ignore-not-found, --wait=false]}", h.name)
+	w.step("delete: {object: %s, if-exists: true}", object("Pod", "etcd-guard-"+h.name))
 }
 
 // deleteCertificate has a member get another one, without a restart.
 func (w *walker) deleteCertificate() {
-	w.step("run: {command: [kubectl, -n, openshift-etcd, delete, secret, etcd-serving-%s], within: 2m}", pick(w.random, w.voting()).name)
+	secret := object("Secret", "etcd-serving-"+pick(w.random, w.voting()).name)
+	w.step("delete: {object: %s, if-exists: true}", secret)
+}
+
+// object names one in etcd's namespace.
+func object(kind, name string) string {
+	return fmt.Sprintf("{apiVersion: v1, kind: %s, namespace: openshift-etcd, name: %s}", kind, name)
 }

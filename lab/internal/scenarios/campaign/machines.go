@@ -70,7 +70,7 @@ func (w *walker) moveLearner() {
 	order := w.random.Perm(len(hosts))
 	old, follower := hosts[order[0]], hosts[order[1]]
 	fresh := w.newHost(old)
-	w.step(`run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", %s," | cut -d, -f1)'], within: 1m}`, old.name)
+	w.step("move-leader: {member: %s}", old.name)
 	w.step("cut-link: {host: %s, peer: %s}", fresh.name, follower.name)
 	w.remove(old)
 	w.create(fresh)
@@ -155,23 +155,13 @@ func (w *walker) linksRecover() {
 	}
 }
 
-// moveOperator has the operator lead on the node %s. Cordons leave the scheduler one node to choose.
-const moveOperator = `op() { kubectl -n openshift-etcd-operator "$$@"; }
-pod() { op get pods --field-selector=spec.nodeName=%[1]s -o jsonpath='{.items[*].metadata.name}'; }
-if test -z "$$(pod)"; then
-  others=$$(kubectl get nodes -o name | grep -vx node/%[1]s)
-  kubectl cordon $$others; op delete pod -l app=etcd-operator; op wait pod -l app=etcd-operator --for=condition=PodScheduled
-  kubectl uncordon $$others
-fi
-op get leases -o jsonpath='{.items[*].spec.holderIdentity}' | grep "^$$(pod)_"`
-
 // destroyOperatorsHost loses the host on which the operator leads. Nobody deletes its Node.
 func (w *walker) destroyOperatorsHost() {
 	w.settle()
 	w.linksRecover()
 	old := pick(w.random, w.free())
 	w.fragile = true
-	w.step("run: {command: [bash, -c, %q], within: 2m}", fmt.Sprintf(moveOperator, old.name))
+	w.step("move-operator: {node: %s}", old.name)
 	w.pause()
 	w.step("destroy: {host: %s}", old.name)
 	w.pause()

@@ -39,20 +39,13 @@ func (w *walker) set() {
 func (w *walker) redeploy() { w.editEtcd("forceRedeploymentReason", fmt.Sprintf("move-%d", w.moved)) }
 
 func (w *walker) rotate() {
-	w.step("run: {command: [kubectl, get, -n, openshift-etcd, secret/etcd-signer-in-use], within: 1m}")
-	w.step("delete: {object: {apiVersion: v1, kind: Secret, namespace: openshift-etcd, name: etcd-signer}}")
+	newest, inUse := object("Secret", "etcd-signer"), object("Secret", "etcd-signer-in-use")
+	w.step("wait: {objects: {used: %s}, until: 'true', within: 1m}", inUse)
+	w.step("delete: {object: %s}", newest)
 	w.revise(func() {
-		w.step(`run: {command: [sh, -c, 'signer() { kubectl get secret -n openshift-etcd $$1 -o jsonpath="{.data.tls\.crt}"; }; ` +
-			`test -n "$$(signer etcd-signer)" && test "$$(signer etcd-signer)" = "$$(signer etcd-signer-in-use)"'], within: 6m}`)
+		w.step("wait: {objects: {newest: %s, used: %s}, until: objects.newest.data == objects.used.data, within: 6m}", newest, inUse)
 	})
 }
-
-// fillScript leaves 105 MB of free space in the database: the operator defragments from 100 MiB on.
-const fillScript = `head -c 750000 /dev/urandom | base64 -w0 >filling
-for i in $$(seq 105); do etcdctl put filling --command-timeout 30s <filling >/dev/null || exit; done
-revision=$$(etcdctl del filling -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)
-sleep 3
-etcdctl compact "$$revision" --physical --command-timeout 2m`
 
 // mayFill: a second attempt would fill the database further, so no member may be slow or restart.
 func (w *walker) mayFill() bool {
@@ -62,7 +55,8 @@ func (w *walker) mayFill() bool {
 // fragment gives each member reason to be defragmented. One that restarts does that by itself.
 func (w *walker) fragment() {
 	w.recovered()
-	w.step("run: {command: [bash, -c, %q], within: 5m}", fillScript)
+	// The operator defragments from 100 MiB on.
+	w.step("fragment: {megabytes: 106}")
 	w.await(nil, work, func() { w.step("wait: {until: 'all(members, .healthy and .databaseBytes < 60e6)', within: 6m}") })
 }
 
@@ -70,7 +64,9 @@ func (w *walker) mayOutdate() bool { return w.room() && !w.isOpen("outdate the g
 
 // outdateGuards gives the guards another image, so that the operator replaces them.
 func (w *walker) outdateGuards() {
-	w.step("run: {command: [kubectl, set, image, -n, openshift-etcd, pods, -l, app=guard, 'guard=etcd:outdated']}")
+	for _, h := range w.named() {
+		w.step("edit: {object: %s, if-exists: true, json: [{op: replace, path: /spec/containers/0/image, value: 'etcd:outdated'}]}", object("Pod", "etcd-guard-"+h.name))
+	}
 	w.step("sleep: {for: 2s}")
 	for _, h := range w.stay {
 		h.unguarded = true
@@ -100,15 +96,19 @@ func (w *walker) refreshAddresses(h *host, mark any) {
 func (w *walker) mayHold() bool { return w.room() && !w.isOpen("hold") }
 
 func (w *walker) hold() {
-	w.step("run: {command: [oc-etcd, hold, --for, 1h]}")
-	w.begin(nil, plain, func() { w.step("run: {command: [oc-etcd, resume]}") })
+	w.holdObject(nil, "{apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}")
+}
+
+func (w *walker) holdObject(about *host, object string) {
+	const annotate = "edit: {object: %s, merge: {metadata: {annotations: {etcd.openshift.io/hold: %s}}}}"
+	w.step(annotate, object, "until @now+1h")
+	w.begin(about, plain, func() { w.step(annotate, object, "null") })
 }
 
 func (w *walker) holdNode() {
 	h := pick(w.random, w.free())
 	w.there(h)
-	w.step("run: {command: [oc-etcd, hold, %s, --for, 1h]}", h.name)
-	w.begin(h, plain, func() { w.step("run: {command: [oc-etcd, resume, %s]}", h.name) })
+	w.holdObject(h, "{apiVersion: v1, kind: Node, name: "+h.name+"}")
 }
 
 // drain has somebody drain a node, for a while, whatever comes of it.

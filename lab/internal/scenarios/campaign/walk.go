@@ -45,19 +45,24 @@ const All = -1
 
 // NewWalk makes a walk. With fewer moves than the seed chooses it is the beginning
 // of that walk: the same first moves, and an end that undoes those.
-func NewWalk(number int, seed int64, moves int) Walk {
-	random, due := scenario.Random(seed, "walk"), dueIn(number)
+func NewWalk(number int, seed int64, length int) Walk {
+	return newWalk(number, seed, length, moves(), dueIn(number))
+}
+
+func newWalk(number int, seed int64, length int, all, due []move) Walk {
+	random := scenario.Random(seed, "walk")
 	size := 3
 	if random.IntN(oneInLarge) == 0 && !hasMove(due, "grow") || hasMove(due, shrinkMove) {
 		size = 5
 	}
 	w := newWalker(random, size)
-	w.due, w.left = due, walkSeconds
+	w.all, w.due, w.left = all, due, walkSeconds
+	w.unreliable = hasMove(all, interceptMove) && number%2 == 0
 	for _, m := range due {
 		w.left -= m.seconds
 	}
 	w.settle()
-	for w.moved != moves {
+	for w.moved != length {
 		m, found := w.choose()
 		if !found {
 			break
@@ -128,6 +133,10 @@ type walker struct {
 	// moved counts the moves so far, and taken names them.
 	moved int
 	taken []string
+	// all are the moves that it chooses from.
+	all []move
+	// unreliable is the field of the scenario. overwhelmed: its faults may have cost quorum.
+	unreliable, overwhelmed bool
 	// due are the moves that it still has to take, and left the seconds for others.
 	due  []move
 	left int
@@ -176,7 +185,7 @@ func (w *walker) choose() (m move, found bool) {
 	}
 	var possible []move
 	total := 0
-	for _, m := range moves() {
+	for _, m := range w.all {
 		fits := m.seconds <= w.left || m.seconds <= shortMove && w.moved+len(w.due) <= fewestMoves
 		if w.moved == 2 && len(w.due) > 0 && slices.Contains(chores, w.due[0].name) {
 			fits = slices.Contains(obstacles, m.name)
@@ -369,7 +378,13 @@ func (w *walker) text(name string, seed int64) string {
 	if slices.Contains(w.taken, shrinkMove) {
 		fewest = 3
 	}
-	fmt.Fprintf(&text, "load: {clients: 3, writes: 12}\nmax-write-gap: %ds\nmin-voters: %d\ndeadline: 30m\n", longestGap, fewest/2+1)
+	fmt.Fprintf(&text, "load: {clients: 3, writes: 12}\nmin-voters: %d\ndeadline: 30m\n", fewest/2+1)
+	if !w.overwhelmed {
+		fmt.Fprintf(&text, "max-write-gap: %ds\n", longestGap)
+	}
+	if w.unreliable {
+		text.WriteString("unreliable: true\n")
+	}
 	if len(w.gone) > 0 {
 		fmt.Fprintf(&text, "gone: [%s]\n", strings.Join(w.gone, ", "))
 	}

@@ -50,18 +50,12 @@ func (s *state) follow(step scenario.Step) string {
 	s.runs = ""
 	switch action := step.Action.(type) {
 	case *scenario.Run:
-		if _, name, found := strings.Cut(strings.Join(action.Command, " "), "ETCD_NAME="); found {
-			s.runs, _, _ = strings.Cut(name, `"`)
-		}
 		if _, name, found := strings.Cut(action.Command[len(action.Command)-1], "oc-etcd replace "); found {
 			name, _, _ = strings.Cut(name, ";")
 			why := needs(name)
 			delete(s.live, name)
 			s.deleted[name], s.live["copy of "+name] = true, true
 			return why
-		}
-		if strings.HasPrefix(action.Command[len(action.Command)-1], "rm -r") {
-			s.runs = runs
 		}
 	case *scenario.Create:
 		s.live[action.Machine] = true
@@ -153,11 +147,14 @@ func (s *state) follow(step scenario.Step) string {
 	case *scenario.Edit:
 		if size, resized := action.InstallConfig["controlPlane"].(map[string]any); resized {
 			s.size, s.least = size["replicas"].(int), 3
-		} else {
+		} else if action.Merge["spec"] != nil {
 			s.work["revision"] = true
 		}
 	case *scenario.Wait:
 		text := action.Until.Text
+		if name, found := strings.CutPrefix(text, "etcdRuns"); found {
+			s.runs = strings.Trim(name, `(")`)
+		}
 		if strings.Contains(text, "revisions") {
 			delete(s.work, "revision")
 			if slices.ContainsFunc(slices.Collect(maps.Values(s.lost)), func(how string) bool { return !returnsByItself(how) && how != "destroy" }) || s.operator != "" {
@@ -192,7 +189,7 @@ func (s *state) follow(step scenario.Step) string {
 
 // returnsByItself reports whether a member comes back by itself.
 func returnsByItself(how string) bool {
-	return how == "kill-etcd" || how == "lose-manifest" || how == "new-address"
+	return how == "kill-etcd" || how == "lose-data" || how == "lose-manifest" || how == "new-address"
 }
 
 // besideWork: a fault must leave a voter for the one that the operator may be restarting.

@@ -1,9 +1,11 @@
 package player
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -15,7 +17,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"sigs.k8s.io/yaml"
 
-	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/payload"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
@@ -89,7 +91,7 @@ func (p *Player) create(ctx context.Context, action *scenario.Create) error {
 		if err != nil {
 			return err
 		}
-		return control.CreateHost(action.Host, at.role, at.zone)
+		return p.target.CreateHost(action.Host, at.role, at.zone)
 	}
 	object := &unstructured.Unstructured{Object: action.Object}
 	if action.Machine != "" {
@@ -97,7 +99,7 @@ func (p *Player) create(ctx context.Context, action *scenario.Create) error {
 		if err != nil {
 			return err
 		}
-		object = newMachine(action.Machine, at)
+		object = payload.Machine(action.Machine, at.role, at.zone)
 	}
 	client, err := p.resource(object.GetAPIVersion(), object.GetKind(), object.GetNamespace())
 	if err != nil {
@@ -121,26 +123,6 @@ func (p *Player) placeLike(machine string) (place, error) {
 	return known, nil
 }
 
-// newMachine writes out what webhooks would default, since there are none.
-func newMachine(name string, at place) *unstructured.Unstructured {
-	return &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "machine.openshift.io/v1beta1",
-		"kind":       "Machine",
-		"metadata": map[string]any{
-			"name": name, "namespace": machineNamespace,
-			"labels": map[string]any{
-				"machine.openshift.io/cluster-api-cluster": "lab",
-				roleLabel: at.role,
-				"machine.openshift.io/cluster-api-machine-type": at.role,
-				zoneLabel: at.zone,
-			},
-		},
-		"spec": map[string]any{
-			"providerSpec": map[string]any{"value": map[string]any{"apiVersion": "lab/v1", "kind": "HostSpec"}},
-		},
-	}}
-}
-
 func (p *Player) resource(apiVersion, kind, namespace string) (dynamic.ResourceInterface, error) {
 	version, err := schema.ParseGroupVersion(apiVersion)
 	if err != nil {
@@ -162,7 +144,16 @@ func (p *Player) delete(ctx context.Context, action *scenario.Delete) error {
 		}
 		name = action.Object.Name
 	}
-	return p.api(ctx, func(ctx context.Context) error { return client.Delete(ctx, name, metav1.DeleteOptions{}) })
+	mayBeGone := action.IfExists
+	return p.api(ctx, func(ctx context.Context) error {
+		err := client.Delete(ctx, name, metav1.DeleteOptions{})
+		if mayBeGone && apierrors.IsNotFound(err) {
+			return nil
+		}
+		// An attempt can succeed without an answer.
+		mayBeGone = true
+		return err
+	})
 }
 
 func (p *Player) forceDelete(ctx context.Context, name string) error {
@@ -244,6 +235,9 @@ func (p *Player) fight(ctx context.Context, action *scenario.Fight) {
 
 func (p *Player) edit(ctx context.Context, action *scenario.Edit) error {
 	err := p.tryEdit(ctx, action)
+	if action.IfExists && apierrors.IsNotFound(err) {
+		return nil
+	}
 	if action.Expect != scenario.Refused {
 		return err
 	}
@@ -269,6 +263,11 @@ func (p *Player) tryEdit(ctx context.Context, action *scenario.Edit) error {
 	if action.JSON != nil {
 		kind, change = types.JSONPatchType, action.JSON
 	}
+	options := metav1.PatchOptions{FieldManager: cmp.Or(action.As, fieldManager)}
+	if o := action.Object; action.Apply != nil {
+		identity := map[string]any{"apiVersion": o.APIVersion, "kind": o.Kind, "metadata": map[string]any{"name": o.Name}}
+		kind, change, options.Force = types.ApplyPatchType, merge(identity, action.Apply), new(true)
+	}
 	patch, err := json.Marshal(change)
 	if err != nil {
 		return fmt.Errorf("encode the patch: %w", err)
@@ -277,13 +276,18 @@ func (p *Player) tryEdit(ctx context.Context, action *scenario.Edit) error {
 	if action.Subresource != "" {
 		subresources = append(subresources, action.Subresource)
 	}
-	manager := action.As
-	if manager == "" {
-		manager = fieldManager
-	}
 	return p.api(ctx, func(ctx context.Context) error {
-		_, err := client.Patch(ctx, action.Object.Name, kind, patch, metav1.PatchOptions{FieldManager: manager}, subresources...)
+		_, err := client.Patch(ctx, action.Object.Name, kind, withTimes(patch), options, subresources...)
 		return err
+	})
+}
+
+var relativeTime = regexp.MustCompile(`@now[+-]\d{1,6}[smh]`)
+
+func withTimes(patch []byte) []byte {
+	return relativeTime.ReplaceAllFunc(patch, func(match []byte) []byte {
+		offset, _ := time.ParseDuration(string(match[len("@now"):])) // The pattern matches only what parses.
+		return time.Now().Add(offset).UTC().AppendFormat(nil, time.RFC3339Nano)
 	})
 }
 

@@ -1,20 +1,19 @@
 package player
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
-	"slices"
-	"strconv"
+	"strings"
 	"time"
 
-	"golang.org/x/sys/unix"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/host/faults"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
 )
 
@@ -36,7 +35,7 @@ func (p *Player) operator(ctx, background context.Context, act string) error {
 			return err
 		}
 	}
-	pid, err := p.findOperator(0)
+	pid, err := p.target.FindOperator(0)
 	if err != nil && signal != 0 {
 		return err
 	}
@@ -47,10 +46,10 @@ func (p *Player) operator(ctx, background context.Context, act string) error {
 	p.signalled = pid
 	if p.scenario.OperatorPod && harm.Undo == "" {
 		// recordUsage records that it is down.
-		return unix.Kill(pid, signal)
+		return p.target.Signal(pid, signal)
 	}
 	if p.scenario.OperatorPod && harm.Holds {
-		if _, err := control.Ask(control.Request{Operation: control.Operator, Action: act}); err != nil {
+		if err := p.target.Ask(control.Request{Operation: control.Operator, Action: act}); err != nil {
 			return err
 		}
 		return p.awaitOperator(ctx, undone)
@@ -60,12 +59,12 @@ func (p *Player) operator(ctx, background context.Context, act string) error {
 	}
 	// The lab hears of it before the signal, or it would start the operator again.
 	if harm.Holds || harm.Cuts {
-		if _, err := control.Ask(control.Request{Operation: control.Operator, Action: act}); err != nil {
+		if err := p.target.Ask(control.Request{Operation: control.Operator, Action: act}); err != nil {
 			return err
 		}
 	}
 	if signal != 0 {
-		if err := unix.Kill(pid, signal); err != nil {
+		if err := p.target.Signal(pid, signal); err != nil {
 			return fmt.Errorf("send %v to the operator: %w", signal, err)
 		}
 	}
@@ -85,7 +84,7 @@ func (p *Player) operator(ctx, background context.Context, act string) error {
 // untilAnotherOperator waits for another operator than that one, and records that it runs.
 func (p *Player) untilAnotherOperator(ctx context.Context, pid int) {
 	for ctx.Err() == nil {
-		if _, err := p.findOperator(pid); err == nil {
+		if _, err := p.target.FindOperator(pid); err == nil {
 			p.writer.Interval(history.Interval{To: p.writer.Now(), What: history.OperatorDown})
 			p.say("the operator runs again")
 			return
@@ -103,7 +102,7 @@ func (p *Player) awaitOperator(ctx context.Context, runs bool) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, operatorDeadline, fmt.Errorf("the operator %s within %s", failure, operatorDeadline))
 	defer cancel()
 	for ctx.Err() == nil {
-		if _, err := p.findOperator(0); (err == nil) == runs {
+		if _, err := p.target.FindOperator(0); (err == nil) == runs {
 			return nil
 		}
 		p.pass(ctx, 100*time.Millisecond)
@@ -111,33 +110,56 @@ func (p *Player) awaitOperator(ctx context.Context, runs bool) error {
 	return context.Cause(ctx)
 }
 
-// findOperator returns the process id of the operator, other than that one.
-func (p *Player) findOperator(other int) (int, error) {
-	if p.config.Operator == "" {
-		return 0, errNoOperator
-	}
-	lines, err := filepath.Glob("/proc/[0-9]*/cmdline")
-	if err != nil {
-		return 0, fmt.Errorf("list processes: %w", err)
-	}
-	const name = "cluster-etcd-operator"
-	programs := []string{p.config.Operator}
-	if p.scenario.OperatorPod {
-		programs = []string{name}
-	} else if p.config.Release != "" {
-		programs = append(programs, filepath.Join(p.config.Release, name))
-	}
-	for _, path := range lines {
-		// A process that has ended has no line.
-		line, err := os.ReadFile(path)
-		program, _, found := bytes.Cut(line, []byte("\x00operator\x00"))
-		if err != nil || !found || !slices.Contains(programs, string(program)) {
-			continue
+// moveOperator has the operator lead on a node. Cordons leave the scheduler no other one.
+func (p *Player) moveOperator(ctx context.Context, node string) error {
+	const namespace = "openshift-etcd-operator"
+	cordonOthers := func(f facts.Facts, cordoned bool) (err error) {
+		for _, other := range f.Nodes {
+			if other.Name != node && other.Cordoned != cordoned {
+				err = errors.Join(err, p.cordon(ctx, other.Name, cordoned))
+			}
 		}
-		pid, err := strconv.Atoi(filepath.Base(filepath.Dir(path)))
-		if err == nil && pid != other {
-			return pid, nil
+		return err
+	}
+	return p.await(ctx, "the operator leads on "+node, waitDeadline, func(f facts.Facts) (bool, error) {
+		pods, err := p.client.CoreV1().Pods(namespace).List(ctx, metav1.ListOptions{})
+		leases, unread := p.client.CoordinationV1().Leases(namespace).List(ctx, metav1.ListOptions{})
+		if err = errors.Join(err, unread); err != nil || len(leases.Items) == 0 {
+			return false, err
+		}
+		for _, pod := range pods.Items {
+			switch {
+			case pod.DeletionTimestamp != nil || pod.Spec.NodeName == "":
+			case pod.Spec.NodeName == node:
+				leads := strings.HasPrefix(ptr.Deref(leases.Items[0].Spec.HolderIdentity, ""), pod.Name+"_")
+				return leads, cordonOthers(f, false)
+			default:
+				return false, errors.Join(cordonOthers(f, true), p.client.CoreV1().Pods(namespace).Delete(ctx, pod.Name, metav1.DeleteOptions{}))
+			}
+		}
+		return false, nil
+	})
+}
+
+func (p *Player) intercept(ctx context.Context, action *scenario.Intercept) error {
+	caught, deliver := p.target.Intercept(action)
+	p.intercepted = append(p.intercepted, deliver)
+	p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.Intercepted})
+	select {
+	case <-caught:
+	case <-ctx.Done():
+	case <-time.After(action.Within.Or(waitDeadline)):
+		if !action.IfAny {
+			return errors.New("the operator sent no such request")
 		}
 	}
-	return 0, errNoOperator
+	return context.Cause(ctx)
+}
+
+func (p *Player) deliver(lose bool) {
+	for _, deliver := range p.intercepted {
+		deliver(lose)
+	}
+	p.intercepted = nil
+	p.writer.Interval(history.Interval{To: p.writer.Now(), What: history.Intercepted})
 }

@@ -1,35 +1,29 @@
 package player
 
 import (
+	"cmp"
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
-	"net/url"
-	"os"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
-	"go.uber.org/zap"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/certs"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/members"
-	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/monitoring"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/load"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/observer"
-	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
 const (
@@ -75,6 +69,8 @@ var errUntaken = errors.New("the lab could not do it")
 type Player struct {
 	// signalled is the operator's process that the last fault was done to.
 	signalled int
+	// intercepted end the interceptions that are in force.
+	intercepted []func(lose bool)
 
 	loadPrefix string
 	config     Config
@@ -82,8 +78,7 @@ type Player struct {
 	typed      *rest.Config
 	client     kubernetes.Interface
 	dynamic    dynamic.Interface
-	etcd       *members.Observer
-	tls        *tls.Config
+	target     Target
 	writer     *history.Writer
 	progress   *progressWriter
 	random     *rand.Rand
@@ -102,22 +97,18 @@ type Player struct {
 	background sync.WaitGroup
 }
 
-// Play plays a scenario in the lab that the environment points to, as it does
-// for the commands of `etcdlab exec`, and reports progress on out.
-func Play(ctx context.Context, config Config, out io.Writer) error {
-	parsed, err := scenario.Parse(config.File, []byte(config.Source), config.Seed)
-	if err != nil {
-		return err
-	}
+// PlayOn plays a scenario, and reports progress on out.
+func PlayOn(ctx context.Context, target Target, parsed *scenario.Scenario, config Config, out io.Writer) (err error) {
 	if config.MostWrites > 0 {
 		parsed.Load.Writes = min(parsed.Load.Writes, config.MostWrites)
+		// Clients that write less than once a second would all be silent in most seconds.
+		parsed.Load.Clients = min(parsed.Load.Clients, config.MostWrites)
 	}
-	p := &Player{config: config, scenario: parsed, progress: newProgressWriter(out), sampled: make(chan struct{}), drains: map[string]func(){}, random: scenario.Random(config.Seed, "steps")}
+	p := &Player{target: target, config: config, scenario: parsed, progress: newProgressWriter(out), sampled: make(chan struct{}), drains: map[string]func(){}, random: scenario.Random(config.Seed, "steps")}
 	p.loadPrefix = load.NewPrefix()
 	if err := p.connect(); err != nil {
 		return err
 	}
-	defer p.etcd.Close()
 	if err := p.learnPlaces(ctx); err != nil {
 		return err
 	}
@@ -133,7 +124,7 @@ func Play(ctx context.Context, config Config, out io.Writer) error {
 	if stopped != nil {
 		text = stopped.Error()
 	}
-	if err := errors.Join(p.writer.Close(text), p.monitoring(ctx).Write(config.Folder)); err != nil {
+	if err := errors.Join(p.writer.Close(text), target.Monitoring(ctx, time.Now().Add(-p.writer.Now())).Write(config.Folder)); err != nil {
 		return err
 	}
 	if stopped != nil {
@@ -153,38 +144,16 @@ func (p *Player) start() history.Start {
 	}
 }
 
-func (p *Player) connect() error {
-	config, err := clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG"))
-	if err != nil {
-		return fmt.Errorf("find the API server: %w", err)
-	}
-	config.QPS = -1
+func (p *Player) connect() (err error) {
+	config := rest.CopyConfig(p.target.API)
 	// Looking must cost the API server little.
-	config.DisableCompression = true
+	config.QPS, config.DisableCompression = -1, true
 	p.typed = rest.CopyConfig(config)
-	p.typed.ContentType, p.typed.AcceptContentTypes = "application/vnd.kubernetes.protobuf", "application/vnd.kubernetes.protobuf"
-	if p.client, err = kubernetes.NewForConfig(p.typed); err != nil {
-		return fmt.Errorf("make client: %w", err)
+	p.typed.ContentType = cmp.Or(config.ContentType, runtime.ContentTypeProtobuf)
+	if p.client, err = kubernetes.NewForConfig(p.typed); err == nil {
+		p.dynamic, err = dynamic.NewForConfig(config)
 	}
-	if p.dynamic, err = dynamic.NewForConfig(config); err != nil {
-		return fmt.Errorf("make client: %w", err)
-	}
-	p.tls = certs.ClientTLS(etcdclient.TLSFiles{
-		Certificate: os.Getenv("ETCDCTL_CERT"), Key: os.Getenv("ETCDCTL_KEY"), Authorities: os.Getenv("ETCDCTL_CACERT"),
-	})
-	p.etcd = members.NewObserver(p.tls)
-	return nil
-}
-
-// endpointsOf returns the addresses in etcdctl's variable.
-func endpointsOf(variable string) []string {
-	var addresses []string
-	for _, endpoint := range strings.Split(variable, ",") {
-		if parsed, err := url.Parse(endpoint); err == nil && parsed.Hostname() != "" {
-			addresses = append(addresses, parsed.Hostname())
-		}
-	}
-	return addresses
+	return err
 }
 
 // play returns nil if every step was taken and everything that was expected
@@ -193,12 +162,12 @@ func (p *Player) play(ctx context.Context) error {
 	watching, stopWatching := context.WithCancel(ctx)
 	var around sync.WaitGroup
 	watcher := observer.New(observer.Settings{
-		Client: p.client, Dynamic: p.dynamic, Etcd: p.etcd, Addresses: endpointsOf(os.Getenv("ETCDCTL_ENDPOINTS")),
+		Client: p.client, Dynamic: p.dynamic, Etcd: p.target.Member, Addresses: p.target.Addresses, Processes: p.target.Processes,
 		Now: p.writer.Now, Sample: p.addSample, Event: p.event, Pod: p.writer.Pod,
 	})
 	around.Go(func() { watcher.Run(watching) })
 	around.Go(func() { p.updateRegularly(watching) })
-	if p.config.Operator != "" {
+	if !p.scenario.ByHand {
 		around.Go(func() { p.recordUsage(watching) })
 	}
 	defer around.Wait()
@@ -227,20 +196,6 @@ func (p *Player) play(ctx context.Context) error {
 		}
 	}
 	return err
-}
-
-// monitoring returns what Prometheus knows of the run.
-func (p *Player) monitoring(ctx context.Context) history.Monitoring {
-	if _, absent := monitoring.Program(p.config.Operator != ""); absent != "" {
-		return history.Monitoring{Absent: absent}
-	}
-	ctx, cancel := context.WithTimeout(ctx, fetchDeadline)
-	defer cancel()
-	found, err := monitoring.Fetch(ctx, p.config.Manifests, time.Now().Add(-p.writer.Now()))
-	if err != nil {
-		return history.Monitoring{Problem: err.Error()}
-	}
-	return found
 }
 
 func (p *Player) takeSteps(ctx context.Context) error {
@@ -297,6 +252,9 @@ func (p *Player) awaitWhole(ctx context.Context) error {
 
 func (p *Player) take(whole, background context.Context, i int, step scenario.Step) error {
 	text := step.String()
+	if run, is := step.Action.(*scenario.Run); is && run.OnlyChecks && p.target.Intercept != nil {
+		step.Action, text = &scenario.Sleep{}, "the lab alone checks this"
+	}
 	began := p.writer.Now()
 	p.doing(i+1, text)
 	p.say("%s", text)
@@ -408,7 +366,7 @@ func (p *Player) startLoad(ctx context.Context, running *sync.WaitGroup) {
 	p.load = load.New(load.Settings{
 		Prefix: p.loadPrefix, Clients: p.scenario.Load.Clients, Writes: p.scenario.Load.Writes,
 		Random:  func(part string) *rand.Rand { return scenario.Random(p.config.Seed, "load "+part) },
-		Client:  p.connectTo,
+		Client:  p.target.Connect,
 		Members: addresses(func(m facts.Member) bool { return m.Voter && m.Started }),
 		Healthy: addresses(func(m facts.Member) bool { return m.Voter && m.Healthy }),
 		Now:     p.writer.Now, Record: p.writer.Operation,
@@ -418,17 +376,6 @@ func (p *Player) startLoad(ctx context.Context, running *sync.WaitGroup) {
 		p.load.Run(ctx)
 		p.writer.Load(history.LoadSpan{From: from, To: p.writer.Now()})
 	})
-}
-
-func (p *Player) connectTo(address string) (*clientv3.Client, error) {
-	client, err := clientv3.New(clientv3.Config{
-		Endpoints: []string{members.ClientURL(address)}, TLS: p.tls, DialTimeout: 2 * time.Second,
-		DialKeepAliveTime: 5 * time.Second, DialKeepAliveTimeout: 2 * time.Second, Logger: zap.NewNop(),
-	})
-	if err != nil {
-		return nil, fmt.Errorf("connect to %s: %w", address, err)
-	}
-	return client, nil
 }
 
 // readBack records what is there in the end: every key, and every member's
@@ -444,7 +391,7 @@ func (p *Player) readBack(ctx context.Context) error {
 	}); err != nil {
 		return err
 	}
-	client, err := p.connectTo(healthy[0].Address)
+	client, err := p.target.Connect(healthy[0].Address)
 	if err != nil {
 		return err
 	}
@@ -465,7 +412,7 @@ func (p *Player) readBack(ctx context.Context) error {
 
 func (p *Player) hash(ctx context.Context, m facts.Member, revision int64) history.Hash {
 	hash := history.Hash{Member: m.Name, Revision: revision}
-	client, err := p.etcd.Client(m.Address)
+	client, err := p.target.Member(m.Address)
 	if err == nil {
 		for {
 			var response *clientv3.HashKVResponse

@@ -1,13 +1,17 @@
 package player
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/control"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/members"
@@ -48,6 +52,9 @@ func (p *Player) do(ctx, background context.Context, step scenario.Step) error {
 		}
 		return p.host(background, step.Kind, action)
 	case *scenario.Node:
+		if step.Kind == "move-operator" {
+			return p.moveOperator(ctx, action.Node)
+		}
 		if step.Kind == "uncordon" {
 			p.endDrain(action.Node)
 		}
@@ -67,11 +74,26 @@ func (p *Player) do(ctx, background context.Context, step scenario.Step) error {
 		p.fight(background, action)
 		return nil
 	case *scenario.Edit:
+		if action.Every > 0 {
+			p.background.Go(func() {
+				for ; background.Err() == nil && !decided(p.tryEdit(background, action)); p.pass(background, time.Duration(action.Every)) {
+				}
+			})
+		}
 		return p.edit(ctx, action)
+	case *scenario.Member:
+		return p.member(ctx, step.Kind, action.Member)
+	case *scenario.Fragment:
+		return p.fragment(ctx, action.Megabytes)
+	case *scenario.Intercept:
+		return p.intercept(ctx, action)
+	case *scenario.Deliver:
+		p.deliver(action.Lose)
+		return nil
 	case *scenario.Operator:
 		return p.operator(ctx, background, action.Do)
 	case *scenario.Wait:
-		return p.await(ctx, action.Until.Text, action.Within.Or(waitDeadline), action.Until.Holds)
+		return p.wait(ctx, action)
 	case *scenario.Hold:
 		return p.hold(ctx, action)
 	case *scenario.Expect:
@@ -105,7 +127,7 @@ func (p *Player) host(background context.Context, act string, step *scenario.Hos
 		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.LinkCut, Subject: host, Peer: step.Peer})
 	}
 	request := control.Request{Operation: control.Host, Name: host, Action: act, Peer: step.Peer, Stop: step.Stop.Or(0), Every: step.Every.Or(0)}
-	if _, err := control.Ask(request); err != nil {
+	if err := p.target.Ask(request); err != nil {
 		return fmt.Errorf("%w: %w", errUntaken, err)
 	}
 	switch {
@@ -140,6 +162,24 @@ func (p *Player) untilStartedAgain(ctx context.Context, before facts.Facts, host
 func startedAgain(before, now facts.Facts, host string) bool {
 	process := now.Process(host)
 	return now.MembersProblem == "" && process.PID != 0 && process != before.Process(host) && now.Member(host).Healthy
+}
+
+func (p *Player) wait(ctx context.Context, action *scenario.Wait) error {
+	return p.await(ctx, action.Until.Text, action.Within.Or(waitDeadline), func(f facts.Facts) (bool, error) {
+		objects := map[string]any{}
+		for name, reference := range action.Objects {
+			client, err := p.resource(reference.APIVersion, reference.Kind, reference.Namespace)
+			if err != nil {
+				return false, err
+			}
+			object, err := client.Get(ctx, reference.Name, metav1.GetOptions{})
+			if err != nil {
+				return false, err
+			}
+			objects[name] = object.Object
+		}
+		return action.Until.HoldsWith(f, objects)
+	})
 }
 
 func (p *Player) hold(ctx context.Context, action *scenario.Hold) error {
@@ -183,6 +223,11 @@ func (p *Player) expect(ctx context.Context, action *scenario.Expect) error {
 		return p.await(ctx, action.That.Text, within, action.That.Holds)
 	case action.Condition != scenario.WantCondition{}:
 		return p.expectCondition(ctx, action.Condition, within)
+	case action.Pass != "":
+		return p.await(ctx, "a pass with "+action.Pass, within, func(facts.Facts) (bool, error) {
+			passes, err := os.ReadFile(filepath.Join(p.config.Folder, history.PassesFile))
+			return bytes.Contains(passes, []byte(action.Pass)), err
+		})
 	default:
 		return p.await(ctx, fmt.Sprintf("an event %+v", action.Event), within, func(facts.Facts) (bool, error) {
 			return p.sawEvent(action.Event), nil

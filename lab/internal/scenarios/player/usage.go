@@ -21,11 +21,11 @@ const clockTick = 10 * time.Millisecond
 func (p *Player) recordUsage(ctx context.Context) {
 	pid, down := 0, false
 	for ctx.Err() == nil {
-		usage, err := readUsage(pid)
+		usage, err := p.target.Usage(pid)
 		if err != nil {
 			// The next one, if there is one: looking for it reads all of /proc.
-			if pid, err = p.findOperator(0); err == nil {
-				usage, err = readUsage(pid)
+			if pid, err = p.target.FindOperator(0); err == nil {
+				usage, err = p.target.Usage(pid)
 			}
 		}
 		// An operator that is a pod goes down with its host, or in a drain.
@@ -36,7 +36,7 @@ func (p *Player) recordUsage(ctx context.Context) {
 			}
 			p.writer.Interval(interval)
 		}
-		if err == nil {
+		if usage.Peak > 0 {
 			usage.At = p.writer.Now()
 			p.writer.Usage(usage)
 		}

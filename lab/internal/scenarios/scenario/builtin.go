@@ -2,8 +2,11 @@ package scenario
 
 import (
 	"embed"
+	"errors"
 	"fmt"
+	"os"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -31,4 +34,23 @@ func BuiltinSource(name string) ([]byte, error) {
 		return nil, fmt.Errorf("no scenario %s comes with the lab; there are: %s", quote(name), strings.Join(Builtin(), ", "))
 	}
 	return data, nil
+}
+
+// Read finds and parses a scenario by name or as a file.
+func Read(argument string, seed int64) (*Scenario, string, error) {
+	name, data, err := argument, []byte(nil), error(nil)
+	if slices.Contains(Builtin(), argument) {
+		data, err = BuiltinSource(argument)
+		name += ".yaml"
+	} else {
+		data, err = os.ReadFile(argument)
+		if errors.Is(err, os.ErrNotExist) && !strings.ContainsAny(argument, "/.") {
+			_, err = BuiltinSource(argument)
+		}
+	}
+	if err != nil {
+		return nil, "", err
+	}
+	parsed, err := Parse(name, data, seed)
+	return parsed, name, err
 }

@@ -34,6 +34,8 @@ type environment struct {
 	Operator      func(kind string) facts.Condition `expr:"operator"`
 	Hosts         func(machine string) bool         `expr:"hostsMember"`
 	Guard         func(node string) facts.Guard     `expr:"guard"`
+	EtcdRuns      func(host string) bool            `expr:"etcdRuns"`
+	Objects       map[string]any                    `expr:"objects"`
 }
 
 func newEnvironment(f facts.Facts) environment {
@@ -44,6 +46,7 @@ func newEnvironment(f facts.Facts) environment {
 		Node:      f.NodeNamed,
 		Condition: func(kind string) facts.Condition { return facts.ConditionOf(f.EtcdConditions, kind) },
 		Operator:  func(kind string) facts.Condition { return facts.ConditionOf(f.OperatorConditions, kind) },
+		EtcdRuns:  func(host string) bool { return f.Process(host).PID != 0 },
 		Hosts: func(machine string) bool {
 			for _, m := range f.Members {
 				if m.Name == machine || m.Machine == machine {
@@ -102,8 +105,13 @@ func (e Expression) Given() bool { return e.program != nil }
 
 // Holds asks it about f. It fails where the expression asks for what f does not
 // have, the third of two members for example.
-func (e Expression) Holds(f facts.Facts) (bool, error) {
-	result, err := expr.Run(e.program, newEnvironment(f))
+func (e Expression) Holds(f facts.Facts) (bool, error) { return e.HoldsWith(f, nil) }
+
+// HoldsWith is Holds with the objects that a step has read.
+func (e Expression) HoldsWith(f facts.Facts, objects map[string]any) (bool, error) {
+	known := newEnvironment(f)
+	known.Objects = objects
+	result, err := expr.Run(e.program, known)
 	if err != nil {
 		return false, fmt.Errorf("expression %s: %s", quote(e.Text), strings.Split(err.Error(), "\n")[0])
 	}

@@ -70,6 +70,11 @@ type Scenario struct {
 	Release string `yaml:"release"`
 	// ByHand runs no operator: the steps do its part.
 	ByHand bool `yaml:"by-hand"`
+	// NeedsLab names what the scenario rests on that is not simulated, if no other field and no step shows it.
+	NeedsLab string `yaml:"needs-lab"`
+	// Unreliable loses and delays some of the operator's requests, answers and watch events, and some of Raft's packets.
+	// Only the simulation can do that.
+	Unreliable bool `yaml:"unreliable"`
 	// Victims are names for control-plane hosts that the seed chooses, all
 	// different; $NAME stands for the host (and its Node and Machine) everywhere.
 	Victims []string `yaml:"victims"`
@@ -140,6 +145,8 @@ type (
 	Delete struct {
 		Machine string    `yaml:"machine"`
 		Object  Reference `yaml:"object"`
+		// IfExists accepts that there is no such object.
+		IfExists bool `yaml:"if-exists"`
 	}
 	// ForceDelete removes a Machine's finalizers and the Machine; its host stays.
 	ForceDelete struct {
@@ -203,16 +210,20 @@ type (
 		For     Duration `yaml:"for"`
 	}
 	// Edit changes install-config (a merge patch of the document inside) or any
-	// object (a merge patch, or a JSON patch), as the field manager As. Expect is
-	// done (default) or refused.
+	// object (a merge patch, a JSON patch, or a forced server-side apply), as the field manager As. Expect is
+	// done (default) or refused. In a patch, @now+1h stands for that time.
 	Edit struct {
 		InstallConfig map[string]any `yaml:"install-config"`
 		Object        Reference      `yaml:"object"`
 		Merge         map[string]any `yaml:"merge"`
 		JSON          []any          `yaml:"json"`
-		Subresource   string         `yaml:"subresource"`
-		As            string         `yaml:"as"`
-		Expect        string         `yaml:"expect"`
+		Apply         map[string]any `yaml:"apply"`
+		// IfExists is as in Delete. With Every, the edit is repeated in the background until the object is gone.
+		IfExists    bool     `yaml:"if-exists"`
+		Every       Duration `yaml:"every"`
+		Subresource string   `yaml:"subresource"`
+		As          string   `yaml:"as"`
+		Expect      string   `yaml:"expect"`
 	}
 	// Operator does one of faults.OnOperator, or undoes it. A Run can write
 	// variables for its next start, such as IMAGE=next-etcd, to file
@@ -222,21 +233,25 @@ type (
 	}
 	// Wait returns when Until holds, and fails after Within.
 	Wait struct {
-		Until  Expression `yaml:"until"`
-		Within Duration   `yaml:"within"`
+		// Objects must exist. Until has them as objects.NAME.
+		Objects map[string]Reference `yaml:"objects"`
+		Until   Expression           `yaml:"until"`
+		Within  Duration             `yaml:"within"`
 	}
 	// Hold fails unless That holds in every sample for For.
 	Hold struct {
 		That Expression `yaml:"that"`
 		For  Duration   `yaml:"for"`
 	}
-	// Expect fails unless exactly one of That, Event, Condition is so, Within that
+	// Expect fails unless exactly one of That, Event, Condition, Pass is so, Within that
 	// time.
 	Expect struct {
 		That      Expression    `yaml:"that"`
 		Event     WantEvent     `yaml:"event"`
 		Condition WantCondition `yaml:"condition"`
-		Within    Duration      `yaml:"within"`
+		// Pass is a text, such as a Reason, in the operator's record of its passes.
+		Pass   string   `yaml:"pass"`
+		Within Duration `yaml:"within"`
 	}
 	// Assert begins an assertion in the middle; Release ends the one of that name.
 	Assert struct {
@@ -257,6 +272,30 @@ type (
 	Run struct {
 		Command []string `yaml:"command"`
 		Within  Duration `yaml:"within"`
+		// OnlyChecks: the command changes nothing in the cluster. The simulation leaves it out, and says so.
+		OnlyChecks bool `yaml:"only-checks"`
+	}
+	// Member is done to a member through etcd's API, as with etcdctl.
+	Member struct {
+		Member string `yaml:"member"`
+	}
+	// Fragment leaves that much free space in the database.
+	Fragment struct {
+		Megabytes int `yaml:"megabytes"`
+	}
+	// Intercept holds back the operator's requests whose line in the trace matches Request, or with Answer their answers,
+	// until a Deliver. It lets the first Skip pass, and returns when it has caught one. Only the simulation can do that.
+	Intercept struct {
+		Request string `yaml:"request"`
+		Answer  bool   `yaml:"answer"`
+		Skip    int    `yaml:"skip"`
+		// With IfAny, the next step also follows if none has come Within that time.
+		Within Duration `yaml:"within"`
+		IfAny  bool     `yaml:"if-any"`
+	}
+	// Deliver lets all that was intercepted arrive, also if the sender has given up or exited. With Lose, none of it does.
+	Deliver struct {
+		Lose bool `yaml:"lose"`
 	}
 )
 

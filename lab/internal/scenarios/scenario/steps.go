@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -40,7 +41,7 @@ func (s *Step) problem() string {
 		return needs("machine", action.Machine)
 	case *Edit:
 		return first(
-			oneOf(map[string]bool{"install-config": action.InstallConfig != nil, "merge": action.Merge != nil, "json": action.JSON != nil}),
+			oneOf(map[string]bool{"install-config": action.InstallConfig != nil, "merge": action.Merge != nil, "json": action.JSON != nil, "apply": action.Apply != nil}),
 			action.objectProblem(), expectation(action.Expect))
 	case *Operator:
 		if harm, _ := faults.NamedOnOperator(action.Do); harm == nil {
@@ -51,6 +52,11 @@ func (s *Step) problem() string {
 			return problem
 		}
 	case *Wait:
+		for _, reference := range action.Objects {
+			if problem := reference.problem(); problem != "" {
+				return problem
+			}
+		}
 		return given("until", action.Until)
 	case *Hold:
 		if action.For == 0 {
@@ -60,6 +66,7 @@ func (s *Step) problem() string {
 	case *Expect:
 		return first(oneOf(map[string]bool{
 			"that": action.That.Given(), "event": action.Event != WantEvent{}, "condition": action.Condition != WantCondition{},
+			"pass": action.Pass != "",
 		}), action.conditionProblem())
 	case *Release:
 		return needs("name", action.Name)
@@ -67,6 +74,17 @@ func (s *Step) problem() string {
 		if (action.For > 0) == (action.To > 0) || action.To < action.From {
 			return "give for, or from and to"
 		}
+	case *Member:
+		return needs("member", action.Member)
+	case *Fragment:
+		if action.Megabytes < 1 || action.Megabytes > 1000 {
+			return "megabytes must be between 1 and 1000"
+		}
+	case *Intercept:
+		if _, err := regexp.Compile(action.Request); err != nil {
+			return err.Error()
+		}
+		return needs("request", action.Request)
 	case *Run:
 		if len(action.Command) == 0 {
 			return "command is missing"
@@ -190,6 +208,10 @@ func (s Step) String() string {
 		if action.InstallConfig != nil {
 			return expected("edit install-config", action.Expect)
 		}
+		if strings.Contains(fmt.Sprint(action.Merge["metadata"]), "etcd.openshift.io/hold:") && len(action.Merge) == 1 {
+			// The verdict expects no new revision from that.
+			return expected("edit the hold of "+action.Object.Name, action.Expect)
+		}
 		return expected("edit "+action.Object.Kind+" "+action.Object.Name, action.Expect)
 	case *Operator:
 		return action.Do + " the operator"
@@ -203,6 +225,8 @@ func (s Step) String() string {
 			return "expect " + action.That.Text
 		case action.Condition != WantCondition{}:
 			return "expect condition " + action.Condition.Type
+		case action.Pass != "":
+			return "expect a pass with " + action.Pass
 		}
 		return "expect event " + action.Event.Reason
 	case *Assert:
@@ -211,6 +235,10 @@ func (s Step) String() string {
 		return "no longer: " + action.Name
 	case *Sleep:
 		return "let time pass"
+	case *Member:
+		return s.Kind + " " + action.Member
+	case *Intercept:
+		return "intercept " + action.Request
 	case *Run:
 		return "run " + strings.Join(action.Command, " ")
 	}

@@ -31,6 +31,8 @@ type Writer struct {
 	flushed time.Time
 	number  uint64
 	failure error
+	// sampled is the last sample.
+	sampled *facts.Facts
 }
 
 // Create begins a recording in folder, which exists.
@@ -65,6 +67,12 @@ func (w *Writer) put(l line) {
 func (w *Writer) write(l line) {
 	w.number++
 	l.Number = w.number
+	if last, f := w.sampled, l.Facts; f != nil {
+		w.sampled = new(*f)
+		if last != nil && slices.Equal(f.EtcdConditions, last.EtcdConditions) && slices.Equal(f.OperatorConditions, last.OperatorConditions) {
+			l.SameConditions, f.EtcdConditions, f.OperatorConditions = true, nil, nil
+		}
+	}
 	data, err := json.Marshal(l)
 	if err == nil {
 		_, err = w.buffer.Write(append(data, '\n'))
@@ -213,6 +221,9 @@ func (r *Recording) take(l line) {
 	case l.Start != nil:
 		r.Start = *l.Start
 	case l.Facts != nil:
+		if n := len(r.Facts); l.SameConditions && n > 0 {
+			l.Facts.EtcdConditions, l.Facts.OperatorConditions = r.Facts[n-1].EtcdConditions, r.Facts[n-1].OperatorConditions
+		}
 		r.Facts = append(r.Facts, *l.Facts)
 	case l.Event != nil:
 		r.Events = append(r.Events, *l.Event)

@@ -120,6 +120,8 @@ const (
 	MachineForced = "machine force-deleted"
 	// OperatorDown: a fault keeps the operator from working.
 	OperatorDown = "operator down"
+	// Intercepted: some of the operator's requests, or their answers, are held back.
+	Intercepted = "requests intercepted"
 	// HostDown: the host Subject was powered off, cut off, paused, or its etcd was.
 	HostDown = "host down"
 	// LinkCut: the host Subject cannot connect to the peer port of Peer, and perhaps Peer not to that of Subject.
@@ -192,6 +194,8 @@ type End struct {
 // line is one line of the file; exactly one of the pointers is set.
 type line struct {
 	Number uint64 `json:"n"`
+	// SameConditions: Facts lacks its conditions, which are those of the sample before. They are most of a sample.
+	SameConditions bool `json:"sameConditions,omitempty"`
 
 	Start     *Start       `json:"start,omitempty"`
 	Facts     *facts.Facts `json:"facts,omitempty"`

@@ -154,6 +154,8 @@ type PassMember struct {
 	Health           Health
 	Corrupt, NoSpace Fact
 	AppliedIndex     uint64
+	// Weakness is why its host says that it cannot carry the quorum.
+	Weakness string
 }
 
 // PassMachine is a control-plane Machine as a pass saw it.

@@ -24,14 +24,17 @@ var (
 // operatorUser is who the operator is to the API server.
 const operatorUser = "system:serviceaccount:openshift-etcd-operator:etcd-operator"
 
+// PodNameKey is where the audit log names the pod of a service account's token.
+const PodNameKey = "authentication.kubernetes.io/pod-name"
+
 // Request is one that the API server wrote down itself: a write of the operator,
 // or an eviction, whoever asked for it.
 type Request struct {
 	// At is when the API server received it.
 	At time.Duration
-	// User is who asked.
-	User string
-	Verb string
+	// User is who asked, and Pod the one whose token it had, if any.
+	User, Pod string
+	Verb      string
 	// Resource is its plural, with "/" and the subresource if there is one.
 	Resource  string
 	Namespace string
@@ -50,9 +53,12 @@ func (r Request) Granted() bool { return r.Code >= 200 && r.Code < 300 }
 func (r Request) Eviction() bool { return r.Resource == "pods/eviction" }
 
 type requestLine struct {
-	Stage     string
-	Verb      string
-	User      struct{ Username string }
+	Stage string
+	Verb  string
+	User  struct {
+		Username string
+		Extra    map[string][]string
+	}
 	ObjectRef struct {
 		Resource, Subresource, Namespace, Name string
 	}
@@ -102,6 +108,7 @@ func (r *Recording) parseRequests(from io.Reader) error {
 		}
 		request := Request{
 			At: line.RequestReceivedTimestamp.Sub(r.Start.Began), User: line.User.Username, Verb: line.Verb,
+			Pod:       strings.Join(line.User.Extra[PodNameKey], ""),
 			Resource:  strings.TrimSuffix(line.ObjectRef.Resource+"/"+line.ObjectRef.Subresource, "/"),
 			Namespace: line.ObjectRef.Namespace, Name: line.ObjectRef.Name, Code: line.ResponseStatus.Code,
 		}

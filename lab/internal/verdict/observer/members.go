@@ -43,7 +43,7 @@ func (o *Observer) askMembers(ctx context.Context) []answer {
 
 func (o *Observer) askMember(ctx context.Context, address string) answer {
 	a := answer{address: address}
-	client, err := o.settings.Etcd.Client(address)
+	client, err := o.settings.Etcd(address)
 	if err != nil {
 		a.problem = err.Error()
 		return a

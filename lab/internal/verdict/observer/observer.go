@@ -8,10 +8,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	clientv3 "go.etcd.io/etcd/client/v3"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/members"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
 )
 
@@ -31,7 +31,9 @@ const (
 type Settings struct {
 	Client  kubernetes.Interface
 	Dynamic dynamic.Interface
-	Etcd    *members.Observer
+	// Etcd returns the client of one member, and Processes the processes of all.
+	Etcd      func(address string) (*clientv3.Client, error)
+	Processes func() []facts.Process
 	// Addresses of hosts that may have members; those of Nodes and of members that
 	// are seen later are added.
 	Addresses []string

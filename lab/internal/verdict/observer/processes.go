@@ -22,7 +22,7 @@ func (o *Observer) findProcesses(ctx context.Context) {
 	ticker := time.NewTicker(processesInterval)
 	defer ticker.Stop()
 	for ctx.Err() == nil {
-		found := processes("/proc")
+		found := o.settings.Processes()
 		o.mu.Lock()
 		o.processes = found
 		o.mu.Unlock()
@@ -32,6 +32,9 @@ func (o *Observer) findProcesses(ctx context.Context) {
 		}
 	}
 }
+
+// Processes finds every etcd of the lab.
+func Processes() []facts.Process { return processes("/proc") }
 
 // processes finds every etcd below a folder like /proc, by member and process id.
 func processes(proc string) []facts.Process {

@@ -49,12 +49,12 @@ func (j *judge) newFaults(actions []action, elections []time.Duration) []span {
 		switch harm, _ := faults.Named(act); {
 		case opaque(s) && inBackground.MatchString(s.Name) && j.linksByHand(s.From):
 			found = append(found, span{s.From, j.closing()})
-		case opaque(s), harm != nil && harm.Effect == faults.MayRestart:
+		case opaque(s), act == "remove-member", act == "fragment", harm != nil && harm.Effect == faults.MayRestart:
 			found = append(found, span{s.From, s.To})
 		}
 	}
 	for _, i := range j.Intervals {
-		if i.What != history.OperatorDown && !j.switchedOffDrained(i, actions) {
+		if i.What != history.OperatorDown && i.What != history.Intercepted && !j.switchedOffDrained(i, actions) {
 			found = append(found, span{i.From, i.From})
 		}
 	}

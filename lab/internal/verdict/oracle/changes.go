@@ -98,7 +98,7 @@ func (j *judge) between(before, after facts.Facts) []change {
 }
 
 // handMade are words of commands that change the member list.
-var handMade = []string{"member add", "member promote", "member remove"}
+var handMade = []string{"member add", "member promote", "member remove", "remove-member"}
 
 // byHand: the scenario runs no operator, or a command of its own changed members
 // then, or may have.

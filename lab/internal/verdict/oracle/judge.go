@@ -53,6 +53,7 @@ func Judge(recording history.Recording) Verdict {
 	j.origin()
 	j.passes()
 	j.turns()
+	j.deposed()
 	j.end()
 	raised := j.monitoring()
 	j.assumptions()

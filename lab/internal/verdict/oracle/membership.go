@@ -106,7 +106,7 @@ func (j *judge) joining() {
 		known[m.ID] = true
 	}
 	wasLearner := map[string]bool{}
-	var uninvited, together, unhooked []fault
+	var uninvited, together, unhooked, unguarded []fault
 	before := samples[0]
 	promotions := 0
 	for i, f := range samples {
@@ -127,6 +127,9 @@ func (j *judge) joining() {
 				if why := unfit(before, after, m); read && why != "" {
 					unhooked = append(unhooked, faultAt(times(f.MembersAt), "%s at %s: %s", label(m), seconds(f.MembersAt), why))
 				}
+				if read && j.lacksGuard(before, m) && j.lacksGuard(after, m) {
+					unguarded = append(unguarded, faultAt(times(f.MembersAt), "%s at %s", label(m), seconds(f.MembersAt)))
+				}
 			}
 		}
 		// A single node that grows has two (R5.7).
@@ -138,6 +141,13 @@ func (j *judge) joining() {
 	j.claim("a member's first vote comes by promotion", "I3 R5.1", uninvited, fmt.Sprintf("%d promotions", promotions))
 	j.claim("there is one learner at a time", "R5.1", together, "")
 	j.claim("nobody is promoted on a Machine that is deleting or has no hook", "I9 R5.2", unhooked, "")
+	j.claim("nobody is promoted without a guard", "I10 R5.2", unguarded, "")
+}
+
+// lacksGuard reports whether other nodes have guards, and that of a member has none.
+func (j *judge) lacksGuard(f facts.Facts, m facts.Member) bool {
+	return !j.Start.ByHand && f.ObjectsProblem == "" && readyGuards(f) > 1 && f.Member(firstMember).ID == "" &&
+		!slices.ContainsFunc(f.Guards, func(g facts.Guard) bool { return g.Node == m.Name })
 }
 
 // readAfter returns the first of the samples whose objects were read after that

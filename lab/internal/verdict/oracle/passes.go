@@ -374,16 +374,16 @@ func (p *passJudge) deletesNeededGuard() string {
 	return ""
 }
 
-// sparesDrained reports whether the pass may let the drain of a cordoned node past a budget that is closed for a link or
-// an open call: a quorum of other voters is healthy, guarded, and known to be linked with each other.
+// sparesDrained reports whether the pass may let the drain of a cordoned node past a budget that is closed for a link, an
+// open call or its weak voter: a quorum of other voters is healthy, guarded, and known to be linked with each other.
 func (p *passJudge) sparesDrained(node history.PassNode, drained history.PassMember) bool {
 	s := p.Snapshot
 	voters := slices.DeleteFunc(slices.Clone(s.Members), func(m history.PassMember) bool { return m.Learner })
-	if !node.Cordoned || s.Budget.DisruptionsAllowed > 0 || p.hasLinked(nil, voters, len(voters)) && len(s.OpenCalls) == 0 {
+	if !node.Cordoned || s.Budget.DisruptionsAllowed > 0 || p.hasLinked(nil, voters, len(voters)) && len(s.OpenCalls) == 0 && drained.Weakness == "" {
 		return false
 	}
 	others := slices.DeleteFunc(slices.Clone(voters), func(m history.PassMember) bool {
-		return m.ID == drained.ID || !well(m) || !slices.ContainsFunc(s.Guards, func(g history.PassGuard) bool {
+		return m.ID == drained.ID || !well(m) || m.Weakness != "" || !slices.ContainsFunc(s.Guards, func(g history.PassGuard) bool {
 			return g.Node == m.Name && g.Ready && !g.Deleting
 		})
 	})

@@ -187,7 +187,7 @@ var settings = append([]string{
 	"edit Etcd ", "edit APIServer ", "oc patch etcd cluster", "etcd cluster etcd.openshift.io/",
 	"delete Secret etcd-signer", "kubectl delete secret -n openshift-etcd etcd-signer", "kubectl delete secrets --all -n openshift-etcd",
 	"etcd.openshift.io/new-signer=", wakes, "operator.environment", "former-operator come-back", "del(.spec.overrides", "tests-ext run-suite",
-	"kubectl set env", "oc set env",
+	"edit Deployment etcd-operator", "kubectl set env", "oc set env",
 }, restores...)
 
 // countSteps counts the steps so far that have one of the texts in their names.

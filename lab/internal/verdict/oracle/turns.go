@@ -65,7 +65,7 @@ func (j *judge) unled(at time.Duration) bool {
 		// Without an API server its lease has ended.
 		return true
 	}
-	if !j.during(history.OperatorDown, "", at, restartGrace) {
+	if !j.during(history.OperatorDown, "", at, restartGrace) && !j.during(history.Intercepted, "", at, restartGrace) {
 		return false
 	}
 	for i, p := range slices.Backward(j.Passes) {
@@ -121,5 +121,41 @@ func operatorName(name string) string {
 func (j *judge) wokeUp(p history.Pass) bool {
 	return p.Operator == "" && slices.ContainsFunc(j.Intervals, func(i history.Interval) bool {
 		return i.What == history.OperatorDown && i.To != 0 && p.At >= i.To-wakeRecordLag && p.At <= i.To+wakeGrace
+	})
+}
+
+// fenceTime is how long a write may be on its way after the operator has checked its lease.
+const fenceTime = 5 * time.Second
+
+// deposed: once the operator of a later pod writes, that of an earlier one does not, unless a fault has held its write up.
+func (j *judge) deposed() {
+	var faults []fault
+	// holder has last written the Lease, and writer is the last holder that has written anything else.
+	var holder, writer string
+	deposedAt := map[string]time.Duration{}
+	for _, r := range j.Requests {
+		if !r.Operator() || r.Pod == "" || !r.Granted() || r.Resource == "events" {
+			continue
+		}
+		since, deposed := deposedAt[r.Pod]
+		switch {
+		case r.Resource == "leases":
+			holder = r.Pod
+			delete(deposedAt, r.Pod)
+		case r.Pod == holder && r.Pod != writer:
+			deposedAt[writer], writer = r.At, r.Pod
+		case deposed && r.At > since+fenceTime && !j.mayHaveDelayed(since, r.At):
+			faults = append(faults, faultAt(times(since, r.At), "pod %s: %s %s %s at %s", r.Pod, r.Verb, r.Resource, r.Name, seconds(r.At)))
+		}
+	}
+	if len(deposedAt) > 1 {
+		j.claim("a deposed operator stops writing", "R10.8", faults, "")
+	}
+}
+
+// mayHaveDelayed reports whether a fault between two times can have held up a request of the operator.
+func (j *judge) mayHaveDelayed(from, to time.Duration) bool {
+	return slices.ContainsFunc(j.Intervals, func(i history.Interval) bool {
+		return i.What != history.HookStripped && i.What != history.MachineForced && i.From <= to && (i.To == 0 || from <= i.To+fenceTime)
 	})
 }

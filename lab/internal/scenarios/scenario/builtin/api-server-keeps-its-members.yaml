@@ -10,7 +10,9 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 3m
-- run: {command: [kubectl, annotate, -n, openshift-apiserver, deployment/apiserver, lab/unmanaged=true], within: 20s}
+- edit:
+    object: {apiVersion: apps/v1, kind: Deployment, namespace: openshift-apiserver, name: apiserver}
+    merge: {metadata: {annotations: {lab/unmanaged: "true"}}}
 - delete: {machine: $first}
 - create: {machine: master-3, like: $first}
 - wait: {until: not machine("$first").exists, within: 3m}
@@ -20,6 +22,8 @@ steps:
 - hold: {that: hostsMember("$second"), for: 20s}
 - expect:
     condition: {type: ClusterMemberControllerProgressing, status: "True", reason: WaitingForAPIServerPod, contains: openshift-apiserver on node}
-- run: {command: [bash, -c, 'oc-etcd explain | tee log/explain.txt | grep WaitingForAPIServerPod'], within: 1m}
-- run: {command: [kubectl, annotate, -n, openshift-apiserver, deployment/apiserver, lab/unmanaged-], within: 20s}
+- run: {only-checks: true, command: [bash, -c, 'oc-etcd explain | tee log/explain.txt | grep WaitingForAPIServerPod'], within: 1m}
+- edit:
+    object: {apiVersion: apps/v1, kind: Deployment, namespace: openshift-apiserver, name: apiserver}
+    merge: {metadata: {annotations: {lab/unmanaged: null}}}
 - wait: {until: not machine("$second").exists, within: 3m}

@@ -13,7 +13,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 3m
-- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $bridge," | cut -d, -f1)']}
+- move-leader: {member: $bridge}
 - wait: {until: 'member("$bridge").leader', within: 20s}
 - cut-link: {host: $old, peer: $other}
 - wait:
@@ -22,6 +22,7 @@ steps:
       c.status == "True" and c.reason == "PeerLinkBroken" and all(["$old", "$other", "2380"], c.message contains #)
     within: 1m
 - run:
+    only-checks: true
     command: [sh, -c, 'oc-etcd explain >log/explain.txt; tr -s " \n" " " <log/explain.txt | grep -E "($old[^.]*$other|$other[^.]*$old)" | grep 2380']
 - wait: {until: budget.disruptionsAllowed == 0, within: 10s}
 - drain: {node: $bridge, expect: refused, within: 15s}

@@ -12,7 +12,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 3m
-- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $leader," | cut -d, -f1)']}
+- move-leader: {member: $leader}
 - wait: {until: 'member("$leader").leader', within: 20s}
 # A pass during the transfer may have closed the budget.
 - sleep: {for: 5s}

@@ -37,6 +37,7 @@ steps:
     within: 2m
 # The API server's installer goes by the label alone, and brings its own key for etcd: see docs/security.md.
 - run:
+    only-checks: true
     command:
     - bash
     - -ec

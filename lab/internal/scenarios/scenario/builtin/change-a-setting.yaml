@@ -16,6 +16,7 @@ steps:
     within: 2m
 # Each leader hands over once, when all others have been restarted. An election besides would raise the term as well.
 - run:
+    only-checks: true
     command: [sh, -c, 'etcdctl endpoint status -w fields | awk "/RaftTerm/ {print \$$3 + 2}" >term']
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
@@ -28,6 +29,7 @@ steps:
     within: 5m
 # Each member has what was set.
 - run:
+    only-checks: true
     command: [sh, -c, 'test "$$(grep -lzxe ETCD_HEARTBEAT_INTERVAL=500 $$(grep -lzxe "ETCD_NAME=master-.*" /proc/[0-9]*/environ) | wc -l)" = 3']
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
@@ -36,5 +38,6 @@ steps:
     until: len(revisions) == 3 and all(revisions, .current == 3 and .target == 0) and healthyVoters == 3
     within: 5m
 - run:
+    only-checks: true
     command: [sh, -c, 'etcdctl endpoint status -w fields | awk "/RaftTerm/ {print \$$3}" | diff term -']
     within: 5s

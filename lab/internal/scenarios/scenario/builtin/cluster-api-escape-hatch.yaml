@@ -39,8 +39,7 @@ steps:
     name: the hooks do not come back
     that: not machine("$old").hooked
 - hold: {that: member("$old").voter and guard("$old").ready and machine("$old").exists, for: 8s}
-- run:
-    command: [grep, -q, HookStrippedFromDeletingMachine, passes.jsonl]
+- expect: {pass: HookStrippedFromDeletingMachine}
 - start: {host: master-3}
 - wait: {until: member("master-3").voter and not hostsMember("$old"), within: 2m}
 - wait: {until: not machine("$old").exists, within: 90s}

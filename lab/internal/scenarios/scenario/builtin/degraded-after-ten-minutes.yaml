@@ -6,27 +6,14 @@ load: {clients: 6, writes: 240}
 deadline: 10m
 steps:
 - wait: {until: 'healthyVoters == 3 and budget.disruptionsAllowed == 1 and operator("Degraded").status == "False"', within: 2m}
-- run:
-    command:
-    - bash
-    - -c
-    - |
-      kubectl apply --server-side --subresource status -f - <<END
-      apiVersion: operator.openshift.io/v1
-      kind: Etcd
-      metadata: {name: cluster}
-      status:
-        conditions:
-        - {type: OtherDegraded, status: "True", reason: Test, message: broken, lastTransitionTime: "$$(date -u -d '9 minutes ago' +%FT%TZ)"}
-      END
-    within: 30s
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    subresource: status
+    apply: {status: {conditions: [{type: OtherDegraded, status: "True", reason: Test, message: broken, lastTransitionTime: "@now-9m"}]}}
 - wait: {until: 'operator("Degraded").message contains "broken" and operator("Degraded").status == "False"', within: 30s}
 - wait: {until: 'operator("Degraded").status == "True"', within: 3m}
-- run:
-    command:
-    - bash
-    - -c
-    - |
-      echo '{"apiVersion": "operator.openshift.io/v1", "kind": "Etcd", "metadata": {"name": "cluster"}}' | kubectl apply --server-side --subresource status -f -
-    within: 30s
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    subresource: status
+    apply: {}
 - wait: {until: 'operator("Degraded").status == "False"', within: 30s}

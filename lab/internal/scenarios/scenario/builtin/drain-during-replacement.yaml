@@ -15,17 +15,10 @@ steps:
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
     merge: {spec: {managementState: Unmanaged}}
-- run:
-    command:
-    - bash
-    - -ec
-    - |
-      kubectl apply --server-side --force-conflicts --subresource=status -f - <<END
-      apiVersion: operator.openshift.io/v1
-      kind: KubeAPIServer
-      metadata: {name: cluster}
-      status: {nodeStatuses: [{nodeName: $upgraded, targetRevision: 99}]}
-      END
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
+    subresource: status
+    apply: {status: {nodeStatuses: [{nodeName: $upgraded, targetRevision: 99}]}}
 - create: {machine: master-3, like: $old}
 - wait:
     until: budget.disruptionsAllowed == 0
@@ -43,17 +36,10 @@ steps:
     condition: {type: GuardControllerProgressing, status: "True", reason: DrainsWaitForSurplusVoter, contains: $old}
 - expect:
     condition: {type: ClusterMemberControllerProgressing, status: "True", reason: WaitingForAPIServer, contains: $upgraded}
-- run:
-    command:
-    - bash
-    - -ec
-    - |
-      kubectl apply --server-side --force-conflicts --subresource=status -f - <<END
-      apiVersion: operator.openshift.io/v1
-      kind: KubeAPIServer
-      metadata: {name: cluster}
-      status: {nodeStatuses: [{nodeName: $upgraded, targetRevision: 0}]}
-      END
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
+    subresource: status
+    apply: {status: {nodeStatuses: [{nodeName: $upgraded, targetRevision: 0}]}}
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
     merge: {spec: {managementState: Managed}}

@@ -21,6 +21,7 @@ steps:
     that: all(nodes, len(.addresses) == 2) and all(machines, len(.addresses) == 2)
 # The NetworkPolicies allow etcd's port, and not the kubelet's.
 - run:
+    only-checks: true
     command:
     - bash
     - -exc
@@ -37,6 +38,7 @@ steps:
     until: member("master-3").voter
     within: 2m
 - run:
+    only-checks: true
     command: [sh, -c, 'etcdctl member list | grep ", master-3, " | grep -F ", https://[fd00:199::"']
 - expect:
     that: len(endpoints) == 4

@@ -44,8 +44,7 @@ steps:
     for: 8s
 - expect:
     condition: {type: ClusterMemberControllerProgressing, status: "True", reason: WaitingForReplacementVoter, contains: $old}
-- run:
-    command: [grep, -q, HookStrippedFromDeletingMachine, passes.jsonl]
+- expect: {pass: HookStrippedFromDeletingMachine}
 - start: {host: master-3}
 - wait:
     until: not hostsMember("$old")

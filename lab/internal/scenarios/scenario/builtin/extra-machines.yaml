@@ -24,8 +24,7 @@ steps:
 - wait:
     until: learners == 1 and count(guards, .ready) == 5
     within: 2m
-- run:
-    command: [grep, -q, EnoughVoters, passes.jsonl]
+- expect: {pass: EnoughVoters}
 - drain: {node: $first, within: 1m}
 - assert:
     name: one at a time

@@ -11,7 +11,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 3m
-- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $old," | cut -d, -f1)']}
+- move-leader: {member: $old}
 # A cut link to a follower keeps the member a learner.
 - cut-link: {host: master-3, peer: $drained}
 - create: {machine: master-3, like: $old}
@@ -22,7 +22,7 @@ steps:
     command: [bash, -c, 'set -- $$(etcdctl member list | grep ", master-3," | tr -d ,); etcdctl member update $$1 --peer-urls=$$4']
     within: 20s
 - run: {command: [bash, -c, 'etcdctl member list | grep ", master-3," >log/updated.txt'], within: 20s}
-- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $drained," | cut -d, -f1)'], within: 20s}
+- move-leader: {member: $drained}
 - delete: {machine: $old}
 - run:
     command: [bash, -c, 'list=$$(etcdctl member list) || exit; id=$$(echo "$$list" | grep ", $old," | cut -d, -f1); test -z "$$id" || etcdctl member remove $$id']

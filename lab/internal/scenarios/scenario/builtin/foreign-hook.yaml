@@ -20,14 +20,18 @@ steps:
     merge: {spec: {lifecycleHooks: {preDrain: [{name: storage-first, owner: storage}, {name: EtcdQuorumOperator, owner: somebody}, {name: storage-last, owner: storage}], preTerminate: [{name: backup, owner: backup}]}}}
     as: storage
 # Somebody who writes to the Machine all the time.
-- run:
-    command: [sh, -c, 'n=0; touch annotate; (while ! grep -q NotFound annotate; do kubectl -n openshift-machine-api annotate --overwrite machine $old lab-turn=$$n 2>annotate; n=$$((n+1)); sleep 0.3; done) >/dev/null 2>&1 &']
+- edit:
+    object: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: $old}
+    merge: {metadata: {annotations: {lab-turn: "@now+0s"}}}
+    every: 300ms
 - operator: {do: start}
 - wait:
     until: machine("$old").hooks == ["storage-first", "EtcdQuorumOperator", "storage-last"]
     within: 1m
-- run:
-    command: [sh, -c, 'kubectl -n openshift-machine-api get machine $old -o "jsonpath={.spec.lifecycleHooks.preDrain[1].owner}" | grep -qx clusteroperator/etcd']
+- wait:
+    objects: {old: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: $old}}
+    until: objects.old.spec.lifecycleHooks.preDrain[1].owner == "clusteroperator/etcd"
+    within: 30s
 - assert:
     name: the hooks of others stay in their order
     that: 'machine("$old").hooks in [["storage-first", "EtcdQuorumOperator", "storage-last"], ["storage-first", "storage-last"]]'
@@ -44,8 +48,10 @@ steps:
 - hold:
     that: machine("$old").exists and not node("$old").cordoned
     for: 5s
-- run:
-    command: [sh, -c, 'kubectl -n openshift-machine-api get machine $old -o "jsonpath={.spec.lifecycleHooks.preTerminate[*].name} {.metadata.annotations.lab-turn}" | grep -Eq "^backup [0-9]+$$"']
+- wait:
+    objects: {old: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: $old}}
+    until: map(objects.old.spec.lifecycleHooks.preTerminate, .name) == ["backup"] and "lab-turn" in objects.old.metadata.annotations
+    within: 30s
 - release: {name: the hooks of others stay in their order}
 - edit:
     object: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: $old}

@@ -39,6 +39,7 @@ steps:
     that: learners == 0 and voters == 3
     for: 20s
 - run:
+    only-checks: true
     command: [sh, -c, 'kubectl -n openshift-machine-api get events -o custom-columns=T:.type,O:.involvedObject.name,C:.count,M:.message | grep "^Warning *$fought " > told; cat told; test "$$(wc -l < told) $$(cut -c1-200 told | tr -s " " | cut -d" " -f3)" = "1 1"']
 # The fights end, and the hooks return after the backoff.
 - wait:
@@ -49,6 +50,7 @@ steps:
     within: 2m
 # The pauses grow, so there were few writes: each is a line of the audit log.
 - run:
+    only-checks: true
     command: [sh, -c, 'n=$$(grep "\"verb\":\"patch\"" apiserver/audit.log | grep "/machines/$fought?" | grep -c ResponseComplete); echo $$n writes; test $$n -ge 3 -a $$n -le 7']
 - delete: {machine: master-3}
 - wait:

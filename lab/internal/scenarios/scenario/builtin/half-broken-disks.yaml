@@ -18,7 +18,7 @@ steps:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 3m
 - sleep: {for: 15s}
-- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $old," | cut -d, -f1)']}
+- move-leader: {member: $old}
 - wait: {until: 'member("$old").leader', within: 20s}
 - crawl-disk: {host: $old}
 - wait:
@@ -35,6 +35,7 @@ steps:
     until: 'let c = condition("EtcdMembersDegraded"); c.status == "True" and c.message contains "the disk of $old is full"'
     within: 1m
 - run:
+    only-checks: true
     command: [sh, -c, 'oc-etcd explain >log/explain.txt; tr -s " \n" " " <log/explain.txt | grep "the disk of $old is full"']
 - drain: {node: $other, expect: refused, within: 15s}
 - uncordon: {node: $other}

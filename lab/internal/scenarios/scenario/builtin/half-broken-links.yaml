@@ -13,7 +13,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 3m
-- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $bridge," | cut -d, -f1)']}
+- move-leader: {member: $bridge}
 - wait: {until: 'member("$bridge").leader', within: 20s}
 - flap-link: {host: $old, peer: $other}
 - wait:
@@ -39,11 +39,12 @@ steps:
     until: 'let c = condition("EtcdPeerLinksDegraded"); c.status == "True" and c.reason contains "PeerLinkDropsLargePackets" and all(["$old", "$other"], c.message contains #)'
     within: 1m
 - run:
+    only-checks: true
     command: [sh, -c, 'oc-etcd explain >log/explain.txt; tr -s " \n" " " <log/explain.txt | grep "drops those of full size"']
 - release: {name: 'the budget stays closed, and the report stays'}
 
 # The leader at one end of the link hands over to the voter that reaches both.
-- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $old," | cut -d, -f1)']}
+- move-leader: {member: $old}
 - expect:
     event: {reason: LeaderMoved, contains: to $bridge}
     within: 1m

@@ -19,6 +19,7 @@ steps:
     within: 2m
 # The NetworkPolicies allow etcd's port, and not the kubelet's.
 - run:
+    only-checks: true
     command:
     - bash
     - -exc
@@ -35,6 +36,7 @@ steps:
     until: member("master-3").voter
     within: 2m
 - run:
+    only-checks: true
     command: [sh, -c, 'etcdctl member list | grep ", master-3, " | grep -F ", https://[fd00:199::"']
 - expect:
     that: len(endpoints) == 4

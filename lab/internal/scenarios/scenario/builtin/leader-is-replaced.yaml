@@ -14,12 +14,12 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 2m
-- run:
-    command: [sh, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $old," | cut -d, -f1)']
+- move-leader: {member: $old}
 - wait:
     until: member("$old").leader
     within: 20s
 - run:
+    only-checks: true
     command: [sh, -c, 'grep -rh "leadership transfer finished" hosts/$old/root/var/log/pods | wc -l > transfers']
 # Its host stays until somebody has read what etcd logged there.
 - edit:
@@ -38,6 +38,7 @@ steps:
 # The old leader gave up its lead when it was asked to, and not because it had
 # been removed: that came later.
 - run:
+    only-checks: true
     command: [sh, -c, 'n=$$(grep -rhE "leadership transfer finished|removed member" hosts/$old/root/var/log/pods | sed "/removed member/,\$$d" | wc -l); echo $$n; test $$n -gt $$(cat transfers)']
 - edit:
     object: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: $old}

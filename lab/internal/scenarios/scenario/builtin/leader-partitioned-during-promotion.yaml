@@ -12,8 +12,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 2m
-- run:
-    command: [sh, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $leader," | cut -d, -f1)']
+- move-leader: {member: $leader}
 - delete: {machine: $old}
 - create: {machine: master-3, like: $old}
 - wait:

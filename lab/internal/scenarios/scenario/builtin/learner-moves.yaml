@@ -12,7 +12,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 3m
-- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $old," | cut -d, -f1)']}
+- move-leader: {member: $old}
 # A cut link to a follower keeps the member a learner.
 - cut-link: {host: master-3, peer: $drained}
 - delete: {machine: $old}

@@ -15,8 +15,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 2m
-- run: {command: [sh, -c, 'rm -r hosts/$wiped/root/var/lib/etcd/*']}
-- kill-etcd: {host: $wiped}
+- lose-data: {host: $wiped}
 - wait: {until: healthyVoters == 2, within: 1m}
 - expect:
     condition: {type: ClusterMemberControllerProgressing, contains: is lost or damaged}

@@ -12,7 +12,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 3m
-- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $old," | cut -d, -f1)']}
+- move-leader: {member: $old}
 - wait: {until: 'member("$old").leader', within: 20s}
 - cut-link: {host: master-3, peer: $second}
 - cut-link: {host: master-3, peer: $third}

@@ -2,6 +2,7 @@ name: refused-setting
 about: Somebody sets a TLS profile that etcd refuses; no member is touched, a condition has etcd's words, and the corrected profile reaches all.
 control-planes: 3
 operator-pod: true
+needs-lab: the smoke test of a real etcd
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 deadline: 8m

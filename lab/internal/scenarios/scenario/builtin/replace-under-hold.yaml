@@ -14,8 +14,15 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1 and len(revisions) == 3 and all(revisions, .current == 1)
     within: 2m
-- run: {command: [oc-etcd, hold, --for, 1h], within: 15s}
-- run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator IMAGE=next-etcd OPERATOR_IMAGE_VERSION=next OPERAND_IMAGE_VERSION=next']}
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    merge: {metadata: {annotations: {etcd.openshift.io/hold: until @now+1h}}}
+- edit:
+    object: {apiVersion: apps/v1, kind: Deployment, namespace: openshift-etcd-operator, name: etcd-operator}
+    json:
+    - {op: replace, path: /spec/template/spec/containers/0/env/0, value: {name: IMAGE, value: next-etcd}}
+    - {op: replace, path: /spec/template/spec/containers/0/env/2, value: {name: OPERATOR_IMAGE_VERSION, value: next}}
+    - {op: replace, path: /spec/template/spec/containers/0/env/3, value: {name: OPERAND_IMAGE_VERSION, value: next}}
 - expect:
     condition: {type: InstallerControllerProgressing, status: "True", reason: InstallHeld}
     within: 90s
@@ -27,8 +34,12 @@ steps:
 - hold:
     that: count(revisions, .current == 1) == 2 and all(revisions, .target == 0) and operator("Progressing").status == "True" and operator("Upgradeable").status != "False"
     for: 10s
-- run: {command: [oc-etcd, resume], within: 15s}
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    merge: {metadata: {annotations: {etcd.openshift.io/hold: null}}}
 - wait:
     until: all(revisions, .current == 2 and .target == 0) and healthyVoters == 3
     within: 3m
-- run: {command: [kubectl, wait, clusteroperator/etcd, '--for=jsonpath={.status.versions[?(@.name=="operator")].version}=next'], within: 2m}
+- wait:
+    objects: {etcd: {apiVersion: config.openshift.io/v1, kind: ClusterOperator, name: etcd}}
+    until: any(objects.etcd.status.versions, .name == "operator" and .version == "next")

@@ -13,7 +13,7 @@ steps:
     until: healthyVoters == 3 and budget.disruptionsAllowed == 1 and all(machines, .hooked)
     within: 2m
 # The operator has only just started.
-- run: {command: [kubectl, wait, etcd/cluster, --for=condition=EtcdCertSignerControllerProgressing=False], within: 2m}
+- expect: {condition: {type: EtcdCertSignerControllerProgressing, status: "False"}, within: 2m}
 - wait: {until: operator("Progressing").status == "False", within: 1m}
 - hold: {that: healthyVoters == 3, for: 31s}
 - assert:

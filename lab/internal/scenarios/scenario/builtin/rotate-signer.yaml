@@ -33,15 +33,16 @@ steps:
     until: not machine("$old").exists and healthyVoters == 3 and len(revisions) == 3 and all(revisions, .current == 2 and .target == 0)
     within: 6m
 # When nobody has a certificate from the old signer, the new one is the one in use.
-- run:
-    command:
-    - sh
-    - -c
-    - 'signer() { kubectl get secret -n openshift-etcd $$1 -o jsonpath="{.data.tls\.crt}"; }; signer etcd-signer | base64 -d > new-signer.crt && test -s new-signer.crt && test "$$(signer etcd-signer)" = "$$(signer etcd-signer-in-use)"'
+- wait:
+    objects:
+      newest: {apiVersion: v1, kind: Secret, namespace: openshift-etcd, name: etcd-signer}
+      used: {apiVersion: v1, kind: Secret, namespace: openshift-etcd, name: etcd-signer-in-use}
+    until: objects.newest.data == objects.used.data
     within: 5m
 # Whoever trusts the new signer alone can speak with all members.
 - run:
-    command: [sh, -c, 'ETCDCTL_CACERT=new-signer.crt etcdctl endpoint health']
+    only-checks: true
+    command: [sh, -c, 'kubectl get secret -n openshift-etcd etcd-signer -o jsonpath="{.data.tls\.crt}" | base64 -d >new-signer.crt && ETCDCTL_CACERT=new-signer.crt etcdctl endpoint health']
 - wait:
     until: operator("Progressing").status == "False"
     within: 1m
@@ -49,6 +50,7 @@ steps:
 - delete:
     object: {apiVersion: v1, kind: Secret, namespace: openshift-etcd, name: etcd-serving-master-3}
 - run:
+    only-checks: true
     command:
     - sh
     - -c
@@ -60,6 +62,7 @@ steps:
 - delete:
     object: {apiVersion: v1, kind: Secret, namespace: openshift-etcd, name: etcd-client}
 - run:
+    only-checks: true
     command:
     - sh
     - -c

@@ -15,9 +15,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 2m
-- run:
-    command: [bash, -c, 'etcdctl move-leader "$$(etcdctl member list | grep ", $slow," | cut -d, -f1)"']
-    within: 20s
+- move-leader: {member: $slow}
 - wait: {until: 'member("$slow").leader and count(members, .leader) == 1', within: 10s}
 
 # All disks are slow.

@@ -15,17 +15,10 @@ steps:
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
     merge: {spec: {managementState: Unmanaged}}
-- run:
-    command:
-    - bash
-    - -ec
-    - |
-      kubectl apply --server-side --force-conflicts --subresource=status -f - <<END
-      apiVersion: operator.openshift.io/v1
-      kind: KubeAPIServer
-      metadata: {name: cluster}
-      status: {nodeStatuses: [{nodeName: $first, targetRevision: 99}]}
-      END
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
+    subresource: status
+    apply: {status: {nodeStatuses: [{nodeName: $first, targetRevision: 99}]}}
 - create: {machine: master-3, like: $old}
 - wait:
     until: voters == 4 and healthyVoters == 4 and count(guards, .ready) == 4
@@ -54,17 +47,10 @@ steps:
     for: 5s
 - expect:
     that: guard("$old").ready
-- run:
-    command:
-    - bash
-    - -ec
-    - |
-      kubectl apply --server-side --force-conflicts --subresource=status -f - <<END
-      apiVersion: operator.openshift.io/v1
-      kind: KubeAPIServer
-      metadata: {name: cluster}
-      status: {nodeStatuses: [{nodeName: $first, targetRevision: 0}]}
-      END
+- edit:
+    object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
+    subresource: status
+    apply: {status: {nodeStatuses: [{nodeName: $first, targetRevision: 0}]}}
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
     merge: {spec: {managementState: Managed}}

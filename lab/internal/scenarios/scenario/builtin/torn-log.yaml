@@ -14,7 +14,7 @@ steps:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 2m
 # A leader that is elected afterwards does not know what the member has acknowledged, and simply sends it again.
-- run: {command: [bash, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", $leader," | cut -d, -f1)'], within: 30s}
+- move-leader: {member: $leader}
 - sleep: {for: 3s}
 - terminate: {host: $torn}
 # The disk had not written the last 64 KiB, although it said so.

@@ -27,8 +27,7 @@ steps:
 - hold:
     that: machine("$old").hooked and member("$old").voter
     for: 8s
-- run:
-    command: [grep, -q, HookHoldsMember, passes.jsonl]
+- expect: {pass: HookHoldsMember}
 - create: {machine: master-3, like: $old}
 - assert:
     name: the hook stays while the member does

@@ -23,6 +23,7 @@ steps:
     until: healthyVoters == 3
     within: 20s
 - run:
+    only-checks: true
     command: [sh, -c, 'pgrep -x etcd | sort > etcd-processes; test $$(wc -l < etcd-processes) -ge 3']
 - hold:
     that: voters == 5 and healthyVoters == 3
@@ -43,6 +44,7 @@ steps:
     within: 3m
 # Those that were there are the same processes as before.
 - run:
+    only-checks: true
     command: [sh, -c, 'pgrep -x etcd | sort > etcd-processes-after; test -z "$$(comm -23 etcd-processes etcd-processes-after)"']
 - wait:
     until: not machine("$first").exists and not machine("$second").exists

@@ -23,10 +23,8 @@ steps:
 - wait:
     until: machine("$first").deleting and machine("$second").deleting
     within: 20s
-- run:
-    command: [sh, -c, 'id=$$(etcdctl member list | grep ", $first," | cut -d, -f1); test -z "$$id" || etcdctl member remove $$id']
-- run:
-    command: [sh, -c, 'id=$$(etcdctl member list | grep ", $second," | cut -d, -f1); test -z "$$id" || etcdctl member remove $$id']
+- remove-member: {member: $first}
+- remove-member: {member: $second}
 - wait:
     until: voters == 3 and healthyVoters == 3
     within: 1m

@@ -12,7 +12,7 @@ steps:
 - wait:
     until: not hostsMember("etcd-bootstrap") and healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
     within: 6m
-- run: {command: [sh, -c, 'etcdctl move-leader $$(etcdctl member list | grep ", master-0," | cut -d, -f1)']}
+- move-leader: {member: master-0}
 - wait: {until: 'member("master-0").leader', within: 20s}
 - operator: {do: stop}
 - cut-link: {host: master-1, peer: master-2}
