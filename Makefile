@@ -87,8 +87,8 @@ update: ## Rewrite what verify compares: formatting, go.mod, vendor/, generated 
 	@GO=$(GO) hack/update.sh
 
 .PHONY: test
-test: ## Run the unit tests, the small worlds of the models, and one replacement in the lab
-	@hack/steps.sh test-unit test-replacement
+test: ## Run the unit tests, the small worlds of the models, the simulated scenarios, and one replacement in the lab
+	@hack/steps.sh test-unit simulate test-replacement
 
 .PHONY: test-ci
 test-ci: ## Run what CI runs besides verify and test: the enumeration, planted faults, race detector, integration, more of the lab
@@ -202,7 +202,8 @@ lab-parts: ## Build the local control plane: API server, kubelet, etcd, Machine 
 tools: lab-parts ## Build the etcd that tests run into bin/tools/
 	mkdir -p bin/tools && ln -sf ../lab/etcd bin/tools/etcd
 
-.PHONY: demo lab test-replacement test-lab-failures test-oc test-manual test-lab-sources test-lab test-lab-further test-lab-full selftest campaign
+.PHONY: demo lab test-replacement test-lab-failures test-oc test-manual test-lab-sources test-lab test-lab-further test-lab-full selftest campaign simulate
+simulate: ## Play the scenarios against the real operator in virtual time, with only Go; ARGS='--walks 100' plays random walks
 demo: ## Replace a machine under load on the local control plane, watch it, and judge what happened
 lab: ## Start the local control plane with the operator, and show it until Ctrl-C
 test-replacement: ## Install a cluster on the local control plane, and replace one of its machines
@@ -215,5 +216,5 @@ test-manual: ## Run all commands of the manual that the lab can, with that oc (a
 test-lab-full: ## Play every scenario, six of them with three seeds, and test the local control plane itself
 selftest: ## Break the operator's rules, one at a time, and see that the scenarios notice
 campaign: ## Play random walks of faults on the local control plane for half an hour
-demo lab test-replacement test-lab-failures test-oc test-manual test-lab-sources test-lab test-lab-further test-lab-full selftest campaign:
+demo lab test-replacement test-lab-failures test-oc test-manual test-lab-sources test-lab test-lab-further test-lab-full selftest campaign simulate:
 	@$(MAKE) --no-print-directory -C lab $@

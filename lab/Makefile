@@ -114,6 +114,12 @@ test-scenarios: operator build programs ## Play every scenario with the operator
 	../bin/etcdlab run --seed $(SEED) $$others ../test/alerts/scenarios/{lost-hosts,full-database}.yaml || failed=1; \
 	exit $$failed
 
+.PHONY: simulate
+simulate: ## Play scenarios or walks in virtual time; ARGS are those of etcdsim
+	@echo 'building etcdsim'
+	@$(GO_BUILD) -v -ldflags -w -o ../bin/etcdsim ./cmd/etcdsim $(PROGRESS)
+	@cd .. && bin/etcdsim $(ARGS)
+
 .PHONY: selftest
 selftest: build ## Break the operator's rules, one at a time, and see that scenarios notice
 	../bin/etcdlab selftest
