@@ -1,10 +1,12 @@
 package main
 
 import (
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"os/signal"
 	"path/filepath"
 	"slices"
@@ -38,8 +40,9 @@ func newSelftest() *cobra.Command {
 For each entry of lab/internal/scenarios/selftest/broken.yaml, or each about the scenarios named, an
 operator is built whose sources are changed as the entry says (in an overlay; no
 file changes), the scenario is played with it, and the verdict must find broken
-what the entry expects. The load is light, and a scenario ends as soon as it has
-noticed.
+what the entry expects. The simulation is tried first, and then the lab. There
+the load is light, and a scenario ends as soon as it has noticed. The entries
+that a random walk of the simulation must notice have the SCENARIO "walks".
 
 The exit status is 0 only if every broken rule was noticed.`,
 		RunE: func(command *cobra.Command, arguments []string) error {
@@ -87,33 +90,28 @@ func runSelftest(ctx context.Context, arguments []string, options selftestOption
 		return err
 	}
 	if options.buildOnly {
-		for _, e := range entries {
-			if err := e.Compile(ctx, repository); err != nil {
-				return err
-			}
-			fmt.Printf("%s without %s compiles\n", e.Scenario, e.Rule)
+		if err := selftest.Compile(ctx, entries, repository); err != nil {
+			return err
 		}
+		fmt.Printf("%d entries compile\n", len(entries))
 		return nil
-	}
-	if err := checkFree(); err != nil {
-		return err
 	}
 	if err := options.run.makeOut(); err != nil {
 		return err
 	}
-	var lab session.Options
-	if lab.Programs, err = programs(ctx); err != nil {
+	fmt.Printf("seed %d; recordings, logs and verdicts are kept in %s\n", options.run.seed, options.run.out)
+	simulation := filepath.Join(options.run.out, "broken-etcdsim")
+	defer os.Remove(simulation)
+	if err := selftest.BuildSimulation(ctx, entries, repository, simulation); err != nil {
 		return err
 	}
-	fmt.Printf("seed %d; recordings, logs and verdicts are kept in %s\n", options.run.seed, options.run.out)
-	binary := filepath.Join(options.run.out, "broken-operator")
-	defer os.Remove(binary)
 	var lines, missed []string
 	for i, e := range entries {
-		if err := e.Build(ctx, repository, binary); err != nil {
-			return err
+		fmt.Printf("\n== %s without %s: %s\n", e.Scenario, e.Rule, e.About)
+		noticed, err := options.simulateBroken(ctx, e, i, repository, simulation)
+		if err == nil && noticed == "" && e.Scenario != selftest.Walks {
+			noticed, err = options.playBroken(ctx, e, repository, filepath.Join(options.run.out, fmt.Sprintf("%d-%s-%s", i+1, e.Scenario, e.Rule)))
 		}
-		noticed, err := options.playBroken(ctx, e, binary, filepath.Join(options.run.out, fmt.Sprintf("%d-%s-%s", i+1, e.Scenario, e.Rule)), lab)
 		if err != nil {
 			return err
 		}
@@ -134,14 +132,52 @@ func runSelftest(ctx context.Context, arguments []string, options selftestOption
 	return nil
 }
 
+// simulateBroken returns the first line of the simulation that notices the entry of that index; empty if none does.
+func (o selftestOptions) simulateBroken(ctx context.Context, e selftest.Entry, index int, repository, binary string) (noticed string, _ error) {
+	what := e.Scenario
+	if what == selftest.Walks {
+		what = fmt.Sprint("--walks=", selftest.MostWalks)
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	command := exec.CommandContext(ctx, binary, fmt.Sprint("--seed=", o.run.seed), what)
+	command.Dir, command.Env = repository, append(os.Environ(), fmt.Sprint(selftest.EntryVariable, "=", index), "TMPDIR="+o.run.out)
+	command.Cancel = func() error { return command.Process.Signal(unix.SIGTERM) }
+	output, err := command.StdoutPipe()
+	if err = errors.Join(err, command.Start()); err != nil {
+		return "", err
+	}
+	for lines := bufio.NewScanner(output); lines.Scan(); {
+		line := lines.Text()
+		if fmt.Println(line); noticed == "" && strings.Contains(line, string(oracle.Broken)+": ") && strings.Contains(line, e.Breaks) {
+			noticed = "simulated " + strings.TrimSpace(line)
+			cancel()
+		}
+	}
+	// It fails whenever a run does not hold, as this one should not.
+	_ = command.Wait()
+	return noticed, nil
+}
+
 // playBroken plays the entry's scenario with an operator that the entry broke, and
 // returns the line of the verdict that notices it.
-func (o selftestOptions) playBroken(ctx context.Context, e selftest.Entry, binary, folder string, lab session.Options) (string, error) {
+func (o selftestOptions) playBroken(ctx context.Context, e selftest.Entry, repository, folder string) (string, error) {
 	parsed, file, err := read(e.Scenario, o.run.seed)
 	if err != nil {
 		return "", err
 	}
-	fmt.Printf("\n== %s without %s: %s\n", e.Scenario, e.Rule, e.About)
+	if err := checkFree(); err != nil {
+		return "", err
+	}
+	var lab session.Options
+	if lab.Programs, err = programs(ctx); err != nil {
+		return "", err
+	}
+	binary := filepath.Join(o.run.out, "broken-operator")
+	defer os.Remove(binary)
+	if err := e.Build(ctx, repository, binary); err != nil {
+		return "", err
+	}
 	options := o.run
 	options.operator, options.mostWrites = binary, lightLoad
 	options.enough = func(verdict oracle.Verdict) bool { return e.Noticed(verdict) != "" }

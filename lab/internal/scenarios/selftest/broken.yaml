@@ -1034,3 +1034,45 @@
   - function: pkg/decide/certificates.draft.trustedByAll
     begin: if p.InUse.Stored.Holds() && p.InUse.CA != p.Newest.CA { return Signer{} }
   breaks: wait until not machine(
+- scenario: walks
+  rule: R10.2
+  about: there is no second decision before a write
+  changes:
+  - function: pkg/operator/pass.Operator.Confirm
+    begin: return p, nil
+  breaks: is deleting
+- scenario: walks
+  rule: R10.8
+  about: a deposed operator goes on writing
+  changes:
+  - function: pkg/operator.fence.check
+    begin: return nil
+  breaks: a deposed operator stops writing
+- scenario: walks
+  rule: R5.2
+  about: a learner is promoted before its Machine has the hook
+  changes:
+  - function: pkg/decide/membership.machineHolds
+    begin: |
+      if machine != nil {
+        machine = new(*machine)
+        machine.Hook = facts.HookPresent
+      }
+  breaks: has no hook
+- scenario: walks
+  rule: R5.2
+  about: a learner is promoted before it has a guard
+  changes:
+  - function: pkg/decide/membership.draft.learnerNodeStays
+    begin: |
+      if m.NodePresent() && !p.Guarded(m.NodeName) {
+        return nodeStays(m.Node)
+      }
+  breaks: nobody is promoted without a guard
+- scenario: walks
+  rule: R10.6
+  about: open calls are not recorded
+  changes:
+  - function: pkg/operator/pass.Calls.edit
+    begin: return nil
+  breaks: I11

@@ -16,23 +16,29 @@ import (
 
 // Build builds the operator that the entry breaks, as the file target.
 func (e Entry) Build(ctx context.Context, repository, target string) error {
-	return e.build(ctx, repository, "-ldflags", "-s -w", "-o", target, "./cmd/cluster-etcd-operator")
+	return build(ctx, []Entry{e}, repository, ".", "-ldflags", "-s -w", "-o", target, "./cmd/cluster-etcd-operator")
 }
 
-// Compile compiles the packages that the entry changes.
-func (e Entry) Compile(ctx context.Context, repository string) error {
+// BuildSimulation builds one etcdsim for all entries. Its variable EntryVariable picks one by its index.
+func BuildSimulation(ctx context.Context, entries []Entry, repository, target string) error {
+	return build(ctx, entries, repository, "lab", "-ldflags", "-s -w", "-o", target, "./cmd/etcdsim")
+}
+
+// Compile compiles the packages that the entries change.
+func Compile(ctx context.Context, entries []Entry, repository string) error {
 	packages := map[string]bool{}
-	for _, c := range e.Changes {
-		folder, _ := c.split()
-		packages["./"+folder] = true
+	for _, e := range entries {
+		for _, c := range e.Changes {
+			folder, _ := c.split()
+			packages["./"+folder] = true
+		}
 	}
-	return e.build(ctx, repository, slices.Sorted(maps.Keys(packages))...)
+	return build(ctx, entries, repository, ".", slices.Sorted(maps.Keys(packages))...)
 }
 
-// build runs the go command with an overlay: it reads the broken texts in the place of
-// those in the repository.
-func (e Entry) build(ctx context.Context, repository string, arguments ...string) error {
-	broken, err := e.sources(repository)
+// build runs the go command in a module, with an overlay: it reads the broken texts in the place of those in the repository.
+func build(ctx context.Context, entries []Entry, repository, module string, arguments ...string) error {
+	broken, err := sources(repository, entries...)
 	if err != nil {
 		return err
 	}
@@ -58,9 +64,9 @@ func (e Entry) build(ctx context.Context, repository string, arguments ...string
 		return err
 	}
 	command := exec.CommandContext(ctx, "go", append([]string{"build", "-trimpath", parts.CompilerFlags, "-overlay", overlay}, arguments...)...)
-	command.Dir = repository
+	command.Dir = filepath.Join(repository, module)
 	if output, err := command.CombinedOutput(); err != nil {
-		return fmt.Errorf("build an operator that breaks %s: %w\n%s", e.Rule, err, output)
+		return fmt.Errorf("build a broken operator: %w\n%s", err, output)
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"hash/crc32"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -22,9 +23,12 @@ import (
 //go:embed broken.yaml
 var table []byte
 
+// Walks stands for the first MostWalks walks of the simulation, in place of a scenario.
+const Walks, MostWalks = "walks", 200
+
 // Entry is one way to break the operator that one scenario must notice.
 type Entry struct {
-	// Scenario is the name of one that comes with the lab.
+	// Scenario is the name of one that comes with the lab, or Walks.
 	Scenario string `yaml:"scenario"`
 	// Rule is the id of the rule that does not hold any more; About says in a sentence
 	// what the broken operator does.
@@ -65,7 +69,7 @@ func parse(data []byte) ([]Entry, error) {
 	if err := decoder.Decode(&entries); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrTable, err)
 	}
-	known := scenario.Builtin()
+	known := append(scenario.Builtin(), Walks)
 	for i, e := range entries {
 		wrong := func(text string) ([]Entry, error) {
 			return nil, fmt.Errorf("%w: entry %d (%s without %s): %s", ErrTable, i+1, e.Scenario, e.Rule, text)
@@ -87,13 +91,21 @@ func parse(data []byte) ([]Entry, error) {
 	return entries, nil
 }
 
-// sources returns the broken text of each file that the entry changes or adds, by its
-// name relative to the repository.
-func (e Entry) sources(repository string) (map[string]string, error) {
+// EntryVariable is in the environment of a build with several entries. Without it, the first one is in force.
+const EntryVariable = "BROKEN_ENTRY"
+
+const entrySwitch = `import ("cmp"; "os")
+var brokenEntry = cmp.Or(os.Getenv("` + EntryVariable + `"), "0")`
+
+// sources returns the broken text of each file that the entries change or add, by its name relative to the repository.
+func sources(repository string, entries ...Entry) (map[string]string, error) {
 	broken := map[string]string{}
-	for _, c := range e.Changes {
-		if err := c.apply(repository, broken); err != nil {
-			return nil, fmt.Errorf("break %s for %s: %w", e.Rule, e.Scenario, err)
+	for i, e := range entries {
+		for _, c := range e.Changes {
+			c.Begin = fmt.Sprintf("if brokenEntry == \"%d\" {\n%s\n}", i, c.Begin)
+			if err := c.apply(repository, broken); err != nil {
+				return nil, fmt.Errorf("break %s for %s: %w", e.Rule, e.Scenario, err)
+			}
 		}
 	}
 	return broken, nil
@@ -134,8 +146,8 @@ func (c Change) apply(repository string, broken map[string]string) error {
 		if body := bodyOf(parsed, name); body != nil {
 			begin := positions.Position(body.Lbrace).Offset + 1
 			broken[file] = text[:begin] + "\n" + c.Begin + "\n" + text[begin:]
-			if c.Beside != "" {
-				broken[folder+"/broken_on_purpose.go"] = "package " + parsed.Name.Name + "\n" + c.Beside
+			for _, beside := range []string{entrySwitch, c.Beside} {
+				broken[fmt.Sprintf("%s/broken%x.go", folder, crc32.ChecksumIEEE([]byte(beside)))] = "package " + parsed.Name.Name + "\n" + beside
 			}
 			return nil
 		}

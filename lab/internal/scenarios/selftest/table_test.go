@@ -26,7 +26,7 @@ func entries(t *testing.T) []Entry {
 // It takes a second; the next one compiles for a while.
 func TestEachEntryNamesFunctionsThatExist(t *testing.T) {
 	for _, e := range entries(t) {
-		if _, err := e.sources(repository); err != nil {
+		if _, err := sources(repository, e); err != nil {
 			t.Error(err)
 		}
 	}
@@ -35,6 +35,9 @@ func TestEachEntryNamesFunctionsThatExist(t *testing.T) {
 // A lab that is merely slow fails the first wait. That must not count as having noticed.
 func TestNoEntryIsNoticedByALabThatNeverGetsReady(t *testing.T) {
 	for _, e := range entries(t) {
+		if e.Scenario == Walks {
+			continue
+		}
 		source, err := scenario.BuiltinSource(e.Scenario)
 		if err != nil {
 			t.Fatal(err)
@@ -58,12 +61,8 @@ func TestEachEntryCompiles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range entries(t) {
-		t.Run(e.Scenario+" without "+e.Rule, func(t *testing.T) {
-			if err := e.Compile(t.Context(), root); err != nil {
-				t.Error(err)
-			}
-		})
+	if err := Compile(t.Context(), entries(t), root); err != nil {
+		t.Error(err)
 	}
 }
 
@@ -143,7 +142,7 @@ func value(begin string) Change { return Change{Function: "pkg/p.Value", Begin: 
 func TestAFunctionThatIsGoneIsAnError(t *testing.T) {
 	root := tree(t, source)
 	for _, name := range []string{"pkg/p.Other", "pkg/p.get", "pkg/p.Value.get", "pkg/q.Value", "pkg"} {
-		if _, err := entry(Change{Function: name, Begin: "return"}).sources(root); !errors.Is(err, ErrTable) {
+		if _, err := sources(root, entry(Change{Function: name, Begin: "return"})); !errors.Is(err, ErrTable) {
 			t.Errorf("%s: error is %v", name, err)
 		}
 	}
@@ -166,7 +165,7 @@ func TestABrokenOperatorIsBuiltAndLeavesTheSourcesAlone(t *testing.T) {
 	if text, err := os.ReadFile(filepath.Join(root, "pkg", "p", "p.go")); err != nil || string(text) != source {
 		t.Errorf("the source is now %q, %v", text, err)
 	}
-	if err := entry(value("return")).Compile(t.Context(), root); err == nil {
+	if err := Compile(t.Context(), []Entry{entry(value("return"))}, root); err == nil {
 		t.Error("what does not compile compiles")
 	}
 }
