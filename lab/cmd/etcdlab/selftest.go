@@ -143,6 +143,7 @@ func (o selftestOptions) simulateBroken(ctx context.Context, e selftest.Entry, i
 	command := exec.CommandContext(ctx, binary, fmt.Sprint("--seed=", o.run.seed), what)
 	command.Dir, command.Env = repository, append(os.Environ(), fmt.Sprint(selftest.EntryVariable, "=", index), "TMPDIR="+o.run.out)
 	command.Cancel = func() error { return command.Process.Signal(unix.SIGTERM) }
+	command.Stderr = os.Stderr
 	output, err := command.StdoutPipe()
 	if err = errors.Join(err, command.Start()); err != nil {
 		return "", err

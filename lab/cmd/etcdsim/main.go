@@ -27,7 +27,7 @@ const description = `Play scenarios and random walks against the real operator i
 A SCENARIO is the name of a built-in one, or a YAML file. Without any, and without
 --walks, all built-in ones are played that need no real lab.
 
-A seed decides the steps, but not the order of goroutines, so two runs differ. A run
+A seed decides the steps, but not losses or the order of events, so runs differ. A run
 that does not hold keeps its directory; docs/dev/simulation.md explains the files.
 The exit status is 0 only if all that was asked for was played, and holds.`
 
@@ -52,7 +52,7 @@ func main() {
 		Use: "etcdsim [SCENARIO...]", Long: description, SilenceUsage: true,
 		RunE: func(_ *cobra.Command, arguments []string) error { return o.run(arguments) },
 	}
-	command.Flags().Int64Var(&o.seed, "seed", 1, "number that decides walks, victims and delays")
+	command.Flags().Int64Var(&o.seed, "seed", 1, "number that decides walks, victims and the pauses between steps")
 	command.Flags().IntVar(&o.walks, "walks", 0, "how many random walks")
 	command.Flags().IntVar(&o.first, "first", 1, "number of the first walk")
 	command.Flags().IntVar(&o.times, "times", 1, "how often each is played")
@@ -118,7 +118,7 @@ func (o options) run(names []string) error {
 			case ctx.Err() != nil:
 			case err != nil:
 				failed.Add(1)
-				fmt.Printf("%s   again: etcdsim --seed %d %s\n", cmp.Or(summary, err.Error()+"\n"), jobs[i].seed, filepath.Join(directory, scenarioFile))
+				fmt.Printf("%s   again: bin/etcdsim --seed %d %s\n", cmp.Or(summary, err.Error()+"\n"), jobs[i].seed, filepath.Join(directory, scenarioFile))
 				return nil
 			default:
 				held.Add(1)

@@ -349,9 +349,15 @@ func (h *Host) LoseManifest() error {
 	})
 }
 
-// LoseData deletes the data of the member.
+// LoseData empties the data directory of the member.
 func (h *Host) LoseData() error {
-	return h.OnDisk(func(string) error { return os.RemoveAll(filepath.Join(h.dataDirectory(), "member")) })
+	return h.OnDisk(func(string) error {
+		entries, err := os.ReadDir(h.dataDirectory())
+		for _, entry := range entries {
+			err = errors.Join(err, os.RemoveAll(filepath.Join(h.dataDirectory(), entry.Name())))
+		}
+		return err
+	})
 }
 
 // OnDisk does something with the host's root folder, which is not removed meanwhile. A

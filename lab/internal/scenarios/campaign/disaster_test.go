@@ -7,7 +7,7 @@ import (
 
 func TestDisastersCoverEachRecoveryAndEachKindOfHistory(t *testing.T) {
 	const replacedSince = "a replacement between backup and restore"
-	missing := map[string]bool{"forceRedeploymentReason": true, "name: etcd-signer}": true, "rm -r": true, replacedSince: true}
+	missing := map[string]bool{"forceRedeploymentReason": true, "name: etcd-signer}": true, "lose-data": true, replacedSince: true}
 	for _, r := range recoveries {
 		missing[r.about] = true
 	}

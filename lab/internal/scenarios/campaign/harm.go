@@ -164,7 +164,8 @@ func (w *walker) deleteGuard() {
 // deleteCertificate has a member get another one, without a restart.
 func (w *walker) deleteCertificate() {
 	secret := object("Secret", "etcd-serving-"+pick(w.random, w.voting()).name)
-	w.step("delete: {object: %s, if-exists: true}", secret)
+	w.step("wait: {objects: {secret: %s}, until: 'true'}", secret)
+	w.step("delete: {object: %s}", secret)
 }
 
 // object names one in etcd's namespace.

@@ -69,3 +69,11 @@ func TestEachPurposeOfTheGateHasAMove(t *testing.T) {
 		}
 	}
 }
+
+func TestHarshWalksNeedNoLab(t *testing.T) {
+	for number := 1; number <= 500; number++ {
+		if s := parsed(t, NewHarshWalk(number, 1)); len(s.NotSimulated()) > 0 || !s.NeedsSimulation() {
+			t.Fatalf("it needs %q, or intercepts nothing:\n%s", s.NotSimulated(), s.Source)
+		}
+	}
+}

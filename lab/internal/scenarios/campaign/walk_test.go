@@ -299,7 +299,7 @@ func TestTheBeginningOfAWalkHasItsFirstSteps(t *testing.T) {
 func TestStepsThatUndoAreNotCountedAsFaults(t *testing.T) {
 	for text, want := range map[string]string{
 		"partition: {host: a}": "partition", "heal: {host: a}": "", "pause-etcd: {host: a}": "pause-etcd", "resume-etcd: {host: a}": "",
-		"operator: {do: stop}": "stop the operator", "operator: {do: start}": "", "drain: {node: a, background: true}": "drain", "operator: {do: heal}": "", "run: {command: [kubectl, delete, pod, a]}": "delete guard", "run: {command: [true]}": "",
+		"operator: {do: stop}": "stop the operator", "operator: {do: start}": "", "drain: {node: a, background: true}": "drain", "operator: {do: heal}": "", "delete: {object: {apiVersion: v1, kind: Pod, name: a}}": "delete guard", "run: {command: [true]}": "",
 		"delete: {object: {apiVersion: v1, kind: Node, name: a}}": "delete node", "sleep: {for: 1s}": "", "slow: {host: a}": "slow", "uncordon: {node: a}": "", "create: {machine: a}": "create machine",
 	} {
 		s, err := scenario.Parse("x", []byte("name: x\ncontrol-planes: 3\nsteps:\n- "+text+"\n"), 1)

@@ -25,7 +25,7 @@ func (p *Player) throughLeader(ctx context.Context, what string, call func(conte
 		if err != nil {
 			return false, err
 		}
-		ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+		ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 		defer cancel()
 		return true, call(ctx, client, f)
 	})
@@ -35,6 +35,8 @@ func (p *Player) throughLeader(ctx context.Context, what string, call func(conte
 func (p *Player) member(ctx context.Context, kind, name string) error {
 	return p.throughLeader(ctx, kind, func(ctx context.Context, client *clientv3.Client, f facts.Facts) (err error) {
 		switch id, unlisted := strconv.ParseUint(f.Member(name).ID, 16, 64); {
+		case kind == "move-leader" && unlisted != nil:
+			err = errors.New("there is no member " + name)
 		case kind == "move-leader":
 			_, err = client.MoveLeader(ctx, id)
 		case unlisted == nil:

@@ -122,6 +122,8 @@ func (p *Player) moveOperator(ctx context.Context, node string) error {
 		return err
 	}
 	return p.await(ctx, "the operator leads on "+node, waitDeadline, func(f facts.Facts) (bool, error) {
+		ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
+		defer cancel()
 		pods, err := p.client.CoreV1().Pods(namespace).List(ctx, metav1.ListOptions{})
 		leases, unread := p.client.CoordinationV1().Leases(namespace).List(ctx, metav1.ListOptions{})
 		if err = errors.Join(err, unread); err != nil || len(leases.Items) == 0 {

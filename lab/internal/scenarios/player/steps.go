@@ -30,6 +30,8 @@ const (
 	rebootDeadline = 5 * time.Minute
 	runDeadline    = 30 * time.Second
 	fightInterval  = 3 * time.Second
+	// attemptTimeout bounds the requests that a step makes for one sample.
+	attemptTimeout = 10 * time.Second
 	// offSpan is how long a host is off while it reboots.
 	offSpan = 3 * time.Second
 )
@@ -166,6 +168,8 @@ func startedAgain(before, now facts.Facts, host string) bool {
 
 func (p *Player) wait(ctx context.Context, action *scenario.Wait) error {
 	return p.await(ctx, action.Until.Text, action.Within.Or(waitDeadline), func(f facts.Facts) (bool, error) {
+		ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
+		defer cancel()
 		objects := map[string]any{}
 		for name, reference := range action.Objects {
 			client, err := p.resource(reference.APIVersion, reference.Kind, reference.Namespace)

@@ -989,7 +989,7 @@
   rule: R21.6
   about: one good probe opens a link
   changes:
-  - function: pkg/host/serve.judgeLink
+  - function: pkg/internal/host/carry.JudgeLink
     begin: weakness = ""
   breaks: wait until let c = condition("EtcdPeerLinksDegraded")
 - scenario: half-broken-disks
@@ -1010,7 +1010,7 @@
   rule: R21.6
   about: each link is taken for lossy
   changes:
-  - function: pkg/host/serve.judgeLink
+  - function: pkg/internal/host/carry.JudgeLink
     begin: weakness = facts.WeakLoss
   breaks: did not hold all the time
 - scenario: poor-disks
@@ -1040,7 +1040,7 @@
   changes:
   - function: pkg/operator/pass.Operator.Confirm
     begin: return p, nil
-  breaks: is deleting
+  breaks: ' s: Machine master-3 is deleting'
 - scenario: walks
   rule: R10.8
   about: a deposed operator goes on writing
@@ -1058,7 +1058,7 @@
         machine = new(*machine)
         machine.Hook = facts.HookPresent
       }
-  breaks: has no hook
+  breaks: ' s: Machine master-3 has no hook'
 - scenario: walks
   rule: R5.2
   about: a learner is promoted before it has a guard

@@ -30,7 +30,7 @@ func (w *world) keepAPIServers(ctx context.Context) {
 	kube := kubernetes.NewForConfigOrDie(config)
 	var synced, revised aggregated.Input
 	for syncedAt := time.Now(); sleep(ctx, 2*time.Second) == nil; {
-		input := read(w, w.apiServerInput)
+		input := read(w, func() aggregated.Input { return w.apiServerInput(synced) })
 		if reflect.DeepEqual(input, synced) && time.Since(syncedAt) < 20*time.Second || aggregated.Sync(ctx, kube, input) != nil {
 			continue
 		}
@@ -42,13 +42,22 @@ func (w *world) keepAPIServers(ctx context.Context) {
 	}
 }
 
-func (w *world) apiServerInput() aggregated.Input {
-	own := api.Get[corev1.Secret](w.store, "openshift-config", apiserver.ClientSecret).Data
-	input := aggregated.Input{
-		Authorities: api.Get[corev1.ConfigMap](w.store, "openshift-config", apiserver.AuthorityConfigMap).Data["ca-bundle.crt"],
-		Certificate: string(own[corev1.TLSCertKey]), Key: string(own[corev1.TLSPrivateKeyKey]), Masters: len(w.masters()),
+// voterAddresses is the etcd-endpoints ConfigMap as it last existed.
+func (w *world) voterAddresses() map[string]string {
+	w.endpoints = cmp.Or(api.Get[corev1.ConfigMap](w.store, etcdNamespace, installed.EndpointsName), w.endpoints)
+	return w.endpoints.Data
+}
+
+// apiServerInput keeps of the last input what has been deleted since.
+func (w *world) apiServerInput(input aggregated.Input) aggregated.Input {
+	if own := api.Get[corev1.Secret](w.store, "openshift-config", apiserver.ClientSecret); own != nil {
+		input.Certificate, input.Key = string(own.Data[corev1.TLSCertKey]), string(own.Data[corev1.TLSPrivateKeyKey])
 	}
-	for _, address := range slices.Sorted(maps.Values(api.Get[corev1.ConfigMap](w.store, etcdNamespace, installed.EndpointsName).Data)) {
+	if trusted := api.Get[corev1.ConfigMap](w.store, "openshift-config", apiserver.AuthorityConfigMap); trusted != nil {
+		input.Authorities = trusted.Data["ca-bundle.crt"]
+	}
+	input.Masters, input.Servers = len(w.masters()), nil
+	for _, address := range slices.Sorted(maps.Values(w.voterAddresses())) {
 		input.Servers = append(input.Servers, members.ClientURL(address))
 	}
 	return input

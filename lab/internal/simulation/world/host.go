@@ -209,6 +209,7 @@ func (v victim) pause(program string, paused bool) {
 
 func (v victim) Slow(program string) error {
 	p, stop := v.newProcess(), cmp.Or(v.request.Stop, faults.SlowStop)
+	v.slowing.kill()
 	v.slowing = p
 	go func() {
 		for paused := true; p.ctx.Err() == nil; paused = !paused {

@@ -53,7 +53,9 @@ func (w *world) syncMachine(seen *machinev1beta1.Machine) {
 // machineAddresses are those that the lab's cloud reports.
 func (h *host) machineAddresses(m *machinev1beta1.Machine) (all []corev1.NodeAddress) {
 	var spec struct{ FurtherAddresses []string }
-	utilruntime.Must(json.Unmarshal(m.Spec.ProviderSpec.Value.Raw, &spec))
+	if value := m.Spec.ProviderSpec.Value; value != nil {
+		utilruntime.Must(json.Unmarshal(value.Raw, &spec))
+	}
 	for _, address := range spec.FurtherAddresses {
 		all = append(all, corev1.NodeAddress{Type: corev1.NodeInternalIP, Address: address})
 	}

@@ -11,10 +11,7 @@ import (
 	"net/http"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/apiserver"
-	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/installed"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/simulation/api"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
 )
@@ -184,7 +181,7 @@ func (w *world) throughEtcd(ctx context.Context, writes bool, serve func()) erro
 		var connection context.Context
 		if err := w.Await(ctx, func() (bool, error) {
 			// The order of a map is random.
-			for _, address = range api.Get[corev1.ConfigMap](w.store, etcdNamespace, installed.EndpointsName).Data {
+			for _, address = range w.voterAddresses() {
 				if h := w.hostAt(address); h != nil && h.gateway != nil && w.At(address) != nil {
 					connection = h.gateway.ctx
 					return true, nil

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
@@ -48,13 +49,13 @@ const (
 
 type world struct {
 	*etcd.Cluster
-	scenario *scenario.Scenario
-	store    *api.Store
-	folder   string
-	// trace and audit are buffered, and flushed at the end.
+	scenario     *scenario.Scenario
+	store        *api.Store
+	folder       string
 	trace, audit *bufio.Writer
 
-	hosts []*host
+	hosts     []*host
+	endpoints *corev1.ConfigMap
 	// damaged links are by the names of the host that connects and of its peer. heldOff are hosts that do not boot.
 	damaged map[[2]string]network.Damage
 	heldOff map[string]bool
@@ -160,6 +161,7 @@ func (w *world) log(words ...any) {
 func (w *world) keep(ctx context.Context) {
 	for sleep(ctx, syncInterval) == nil {
 		w.Do(func() {
+			_ = w.trace.Flush() // Play reports the error.
 			for _, h := range w.hosts {
 				h.checkForGateway()
 				if h.hasKubelet() {

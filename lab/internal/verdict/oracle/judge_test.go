@@ -466,6 +466,9 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		"a promotion on a Machine that is deleting": {nil, func(w *world) {
 			w.change(15*second, 25*second, func(f *facts.Facts) { f.Machines[3].Deleting = true })
 		}, fit, Broken, "Machine md is deleting"},
+		"a promotion without a guard": {nil, func(w *world) {
+			w.change(15*second, 24*second, func(f *facts.Facts) { f.Guards = f.Guards[:3] })
+		}, "nobody is promoted without a guard", Broken, "md at 20.0 s"},
 		"a hook taken away from a member": {nil, func(w *world) {
 			w.change(8*second, 25*second, func(f *facts.Facts) { f.Machines[0].Hooked = false })
 		}, keeps, Broken, "ma at 8.0 s, when ma was still a member"},

@@ -18,7 +18,7 @@ import (
 )
 
 // A network returns the sample of a link at a time.
-type network func(since time.Duration) sample
+type network func(since time.Duration) Sample
 
 var (
 	good    = Sample{Took: time.Millisecond}
