@@ -31,8 +31,8 @@ const (
 	// playArgument makes this program play one job. Each needs a process, since an operator leaves goroutines behind.
 	playArgument          = "--play"
 	scenarioFile, logFile = "scenario.yaml", "operator.log"
-	// playTimeout ends a run whose virtual time stands still, as it does while a goroutine waits for a mutex.
-	playTimeout = 5 * time.Minute
+	// stallTimeout ends a run whose virtual time stands still, as it does while a goroutine waits for a mutex.
+	stallTimeout = 2 * time.Minute
 )
 
 // play returns the verdict in short, and an error unless that holds.
@@ -49,8 +49,17 @@ func (j job) play(ctx context.Context, directory string) (string, error) {
 		return "", err
 	}
 	defer output.Close()
-	ctx, cancel := context.WithTimeout(ctx, playTimeout)
+	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+	go func() {
+		defer cancel()
+		for ctx.Err() == nil {
+			time.Sleep(stallTimeout)
+			if info, err := os.Stat(filepath.Join(directory, history.File)); err != nil || time.Since(info.ModTime()) > stallTimeout {
+				return
+			}
+		}
+	}()
 	command := exec.CommandContext(ctx, executable, playArgument, string(config))
 	command.Env, command.Stderr = append(os.Environ(), "GOMAXPROCS=1", "GOGC=300", "TZ=UTC"), output
 	// That prints all goroutines.

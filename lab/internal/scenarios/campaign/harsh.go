@@ -82,6 +82,15 @@ var (
 	}
 )
 
+// What can happen while a request is held back.
+const (
+	takeVoterDown = iota
+	drainNode
+	startRollout
+	deleteNewMachine
+	onlyWait
+)
+
 // intercept gives the operator work, and holds one of its requests or answers back while something else happens.
 func (w *walker) intercept() {
 	var fresh *host
@@ -95,25 +104,35 @@ func (w *walker) intercept() {
 		fresh, request = w.newHost(old), pick(w.random, append([]string{request, request}, replacementRequests...))
 		w.create(fresh)
 	}
-	skip, reads := 0, strings.Contains(request, "watch") || strings.Contains(request, "list")
-	if reads || strings.Contains(request, "update") {
-		skip = w.random.IntN(8)
+	meanwhile := w.random.IntN(onlyWait + 1)
+	if strings.HasPrefix(request, "watch") {
+		// A watch need not have caught anything: it is to miss what happens next.
+		w.step("sleep: {from: 5s, to: 15s}")
+		w.step("intercept: {request: '%s', answer: true, within: 1ms, if-any: true}", request)
+		if request == "watch machines" {
+			meanwhile = deleteNewMachine
+		}
+	} else {
+		skip, lists := 0, strings.Contains(request, "list")
+		if lists || strings.Contains(request, "update") {
+			skip = w.random.IntN(8)
+		}
+		w.step("intercept: {request: '%s', answer: %t, skip: %d, within: 1m, if-any: true}", request, lists || w.random.IntN(3) == 0, skip)
 	}
-	w.step("intercept: {request: '%s', answer: %t, skip: %d, within: 1m, if-any: true}", request, reads || w.random.IntN(3) == 0, skip)
 	if w.random.IntN(3) == 0 && w.mayHarmOperator() {
 		w.step("operator: {do: kill}")
 	}
-	switch voters := w.voting(); w.random.IntN(5) {
-	case 0:
+	switch meanwhile {
+	case takeVoterDown:
 		defer w.quorumReturns()
-		defer w.takeDown(pick(w.random, voters))()
-	case 1:
+		defer w.takeDown(pick(w.random, w.voting()))()
+	case drainNode:
 		w.drain()
-	case 2:
+	case startRollout:
 		if !w.revising {
 			w.redeploy()
 		}
-	case 3:
+	case deleteNewMachine:
 		if fresh != nil {
 			w.remove(fresh)
 			w.create(w.newHost(fresh))

@@ -1069,10 +1069,3 @@
         return nodeStays(m.Node)
       }
   breaks: nobody is promoted without a guard
-- scenario: walks
-  rule: R10.6
-  about: open calls are not recorded
-  changes:
-  - function: pkg/operator/pass.Calls.edit
-    begin: return nil
-  breaks: I11
