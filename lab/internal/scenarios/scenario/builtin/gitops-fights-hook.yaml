@@ -19,8 +19,8 @@ steps:
 - hold-boot: {host: master-3}
 - create: {machine: master-3}
 - fight: {machine: $fought, as: gitops-sync, every: 3s, for: 32s}
-# It lasts until the new host has booted and pulled its images.
-- fight: {machine: master-3, as: other-sync, every: 200ms, for: 100s}
+# It lasts until the new host has booted and pulled its images. A hook that stayed until the next pass would let the learner in.
+- fight: {machine: master-3, as: other-sync, every: 40ms, for: 100s}
 - wait:
     until: condition("MachineDeletionHooksControllerDegraded").status == "True" and condition("MachineDeletionHooksControllerDegraded").reason == "HookStripped"
     within: 40s
