@@ -17,7 +17,7 @@ func (s *Scenario) NotSimulated() []string {
 		"Cluster API":                  s.ClusterAPI,
 		"API servers as pods":          s.APIServerPods,
 		"the CRDs of a release":        s.CRDs != "",
-		"another etcd version":         s.NextEtcd != "",
+		"an etcd upgrade":              s.NextEtcd != "",
 		"expired certificates":         s.CertificatesLive > 0,
 		"an operator outside of a pod": !s.OperatorPod,
 	}
