@@ -3,6 +3,7 @@ package observe
 import (
 	"cmp"
 	"encoding/json"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -14,6 +15,8 @@ type Host struct {
 	Status facts.HostStatus
 	// Error says why there is no answer; it is text for people.
 	Error string
+	// Refused: nothing listens on the port.
+	Refused bool `json:",omitempty"`
 }
 
 // convertCause records why etcd does not run on a host, from the state of container etcd and from the host's own answer
@@ -47,6 +50,10 @@ type ReportedWeakness struct {
 	Weakness facts.Weakness `json:"weakness,omitempty"`
 }
 
+// podStopTime is for how long a host that refuses connections may be stopping its etcd pod. The helper containers exit first,
+// and etcd and its guard look healthy for some more seconds. If an install was cancelled too late, nothing else shows that.
+const podStopTime = 15 * time.Second
+
 // convertWeaknesses gives each member what its host has measured (rule R21.6). The operator's last report stands for a
 // host that does not answer, or is not asked, as in a must-gather.
 func (c *conversion) convertWeaknesses() {
@@ -62,6 +69,9 @@ func (c *conversion) convertWeaknesses() {
 			_ = json.Unmarshal([]byte(table.Value.Data[m.ID.String()]), &reported)
 		}
 		m.Measured, m.Weakness = host.Status.Measures, cmp.Or(c.memory.weakness(m.ID, host), reported.Weakness)
+		if host.Refused && c.memory.lasting(refused, m.ID) < podStopTime {
+			m.Weakness = cmp.Or(m.Weakness, facts.WeakSilent)
+		}
 	}
 }
 

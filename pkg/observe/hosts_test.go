@@ -76,6 +76,20 @@ func TestTheLastWeaknessOfASilentHostStandsForAWindow(t *testing.T) {
 	}
 }
 
+// R21.6: this needs no earlier pass, so it also holds for an operator that has just started.
+func TestAMemberWhosePodMayBeStoppingDoesNotCount(t *testing.T) {
+	now := time.Unix(1e9, 0)
+	memory := NewMemory(func() time.Time { return now })
+	for i, want := range []facts.Weakness{facts.WeakSilent, facts.WeakSilent, ""} {
+		pass := passWithOneMember()
+		pass.Etcd.Hosts = map[facts.NodeName]Host{"n": {Error: "connection refused", Refused: true}}
+		if s, _ := Snapshot(pass, memory); s.Members[0].Weak() != want {
+			t.Errorf("pass %d: got %q, want %q", i, s.Members[0].Weak(), want)
+		}
+		now = now.Add(10 * time.Second)
+	}
+}
+
 func TestWithoutHostsTheOperatorsReportOfAWeaknessCounts(t *testing.T) {
 	pass := passWithOneMember()
 	pass.Objects.Members = Found(&corev1.ConfigMap{Data: map[string]string{"b": `{"weakness":"FullDisk"}`}})

@@ -49,6 +49,7 @@ const (
 	unclaimed
 	stalled
 	unlinked
+	refused
 )
 
 type observation struct {

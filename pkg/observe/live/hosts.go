@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"syscall"
 	"time"
 
 	"k8s.io/klog/v2"
@@ -67,7 +68,7 @@ func (o *Observer) askHost(ctx context.Context, node *facts.Node) observe.Host {
 		return observe.Host{Status: status}
 	}
 	klog.FromContext(ctx).V(2).Info("A host does not report its status", "node", node.Name, "reason", err.Error())
-	return observe.Host{Error: err.Error()}
+	return observe.Host{Error: err.Error(), Refused: errors.Is(err, syscall.ECONNREFUSED)}
 }
 
 // cachedNodes leaves faults to the pass, which reads the same caches later.
