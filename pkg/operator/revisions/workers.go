@@ -2,6 +2,7 @@ package revisions
 
 import (
 	"slices"
+	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
@@ -18,11 +19,13 @@ import (
 
 // withoutWorkers hides the Nodes that get no keys from library-go's node controller, which goes by the label alone (rule
 // R14.10). A node status that never gets a revision would keep the ClusterOperator Progressing. A Node that no pass has seen
-// yet is shown, so that a new master does not wait; no install begins before a pass has judged it.
+// within passTimeout is shown; no install begins before a pass has judged it.
 type withoutWorkers struct {
 	informers.SharedInformerFactory
 	source pass.Source
 }
+
+const passTimeout, passInterval = 10 * time.Second, 20 * time.Millisecond
 
 // The node controller reaches its lister through these.
 type (
@@ -62,7 +65,12 @@ func (w informerWithoutWorkers) Lister() corelisters.NodeLister {
 
 func (w listerWithoutWorkers) List(selector labels.Selector) ([]*corev1.Node, error) {
 	nodes, err := w.NodeLister.List(selector)
+	// Nothing would wake the node controller after the pass, so it waits here.
 	p := w.source.Latest()
+	unseen := func(n *corev1.Node) bool { return nodeIn(p, n.Name).Name == "" }
+	for began := time.Now(); slices.ContainsFunc(nodes, unseen) && time.Since(began) < passTimeout; p = w.source.Latest() {
+		time.Sleep(passInterval)
+	}
 	if p == nil {
 		return nodes, err
 	}

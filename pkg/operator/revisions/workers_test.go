@@ -3,6 +3,8 @@ package revisions
 import (
 	"slices"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
@@ -18,6 +20,10 @@ import (
 )
 
 func TestLibraryGoDoesNotSeeNodesThatGetNoKeys(t *testing.T) {
+	synctest.Test(t, listBeforeTheFirstPass)
+}
+
+func listBeforeTheFirstPass(t *testing.T) {
 	var p pass.Pass
 	p.Snapshot.Nodes = []facts.Node{
 		{Name: "master", ControlPlane: true}, {Name: "worker", WorkerMachine: "w"},
@@ -32,7 +38,7 @@ func TestLibraryGoDoesNotSeeNodesThatGetNoKeys(t *testing.T) {
 		p.Snapshot.NodeStatuses = append(p.Snapshot.NodeStatuses, facts.NodeStatus{Node: facts.NodeName(name), Current: current})
 		status.NodeStatuses = append(status.NodeStatuses, operatorv1.NodeStatus{NodeName: name, CurrentRevision: int32(current)})
 	}
-	source.Publish(p)
+	time.AfterFunc(3*time.Second, func() { source.Publish(p) })
 
 	var listed, pruned []string
 	shown, err := withoutWorkers{nodes, source}.Core().V1().Nodes().Lister().List(labels.Everything())
