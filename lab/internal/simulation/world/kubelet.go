@@ -121,7 +121,7 @@ func (h *host) syncPod(pod *corev1.Pod) {
 	case c.process == nil:
 		h.setStatus(pod, pod.Status.Phase, false)
 	case pod.Spec.Containers[0].Name == "guard":
-		carries := h.pod != nil && h.pod.etcd.Serves() && h.pod.member.Weakness() == ""
+		carries := h.pod != nil && !h.pod.stopping && h.pod.etcd.Serves() && h.pod.member.Weakness() == ""
 		h.setStatus(pod, corev1.PodRunning, c.ready(pod.Spec.Containers[0].ReadinessProbe, carries))
 	case pod.Spec.RestartPolicy == corev1.RestartPolicyNever && h.after(pod, "work", time.Duration(1+len(pod.Spec.InitContainers))*time.Second):
 		phase, exit := corev1.PodSucceeded, &corev1.ContainerStateTerminated{FinishedAt: metav1.Now()}

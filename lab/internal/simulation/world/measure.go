@@ -110,7 +110,8 @@ func askHost[T any](ctx context.Context, p *process, route, address string, answ
 			if h = p.hostAt(address); !reaches || h.paused {
 				return false, nil
 			}
-			if pod = h.pod; pod == nil {
+			// The helper containers have no hook, so they exit before etcd.
+			if pod = h.pod; pod == nil || pod.stopping && route == "status" {
 				return true, syscall.ECONNREFUSED
 			}
 			if route == "handshake" {
