@@ -10,19 +10,23 @@ import (
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
+	"slices"
+	"strings"
 	"syscall"
 	"time"
 
 	"go.etcd.io/bbolt"
 	bbolterrors "go.etcd.io/bbolt/errors"
+	"google.golang.org/protobuf/encoding/protowire"
 )
 
 // bucketVariable makes the process a reader of the database on its standard input. If its value is empty, the reader
 // checks the whole file and sends all buckets.
 const bucketVariable = "ETCD_MEMBER_READ_BUCKET"
 
-// allButKey is a value of bucketVariable.
-const allButKey = "!key"
+// These are values of bucketVariable too. withoutValues is like the empty one, but leaves out what clients have stored under
+// their keys, which is nearly all of a database.
+const allButKey, withoutValues = "!key", "!values"
 
 // The exit codes of the child. Go's runtime also exits with exitDamaged after a panic or a fault.
 const (
@@ -57,6 +61,7 @@ func exit(err error) {
 
 // send writes each key to standard output: the lengths of bucket name, key and value, and then these three.
 func send(only string) error {
+	only, strip := strings.CutPrefix(only, withoutValues)
 	stdin := func(string, int, os.FileMode) (*os.File, error) { return os.Stdin, nil }
 	options := &bbolt.Options{ReadOnly: true, Timeout: lockTimeout, OpenFile: stdin}
 	if only == "" {
@@ -84,7 +89,7 @@ func send(only string) error {
 		if only != "" && only != string(name) && (only != allButKey || string(name) == "key") {
 			return nil
 		}
-		return sendBucket(out, name, bucket)
+		return sendBucket(out, name, bucket, strip && string(name) == "key")
 	})
 	return errors.Join(err, out.Flush())
 }
@@ -122,7 +127,7 @@ func verdict(problems <-chan error) error {
 	return nil
 }
 
-func sendBucket(out *bufio.Writer, name []byte, bucket *bbolt.Bucket) error {
+func sendBucket(out *bufio.Writer, name []byte, bucket *bbolt.Bucket, strip bool) error {
 	var previous []byte
 	return bucket.ForEach(func(key, value []byte) (err error) {
 		// bbolt does not check the order in small buckets. This also stops a walk through pages that form a cycle.
@@ -131,6 +136,9 @@ func sendBucket(out *bufio.Writer, name []byte, bucket *bbolt.Bucket) error {
 		}
 		if previous = key; value == nil {
 			return fmt.Errorf("bucket %.40q contains another bucket", name)
+		}
+		if strip {
+			value = stripValue(value)
 		}
 		lengths := out.AvailableBuffer()
 		for _, part := range [][]byte{name, key, value} {
@@ -142,6 +150,21 @@ func sendBucket(out *bufio.Writer, name []byte, bucket *bbolt.Bucket) error {
 		}
 		return err
 	})
+}
+
+// stripValue cuts the field Value out of an encoded mvccpb.KeyValue. What does not decode stays, for the parent to find.
+func stripValue(encoded []byte) []byte {
+	const valueField = 5
+	for at := 0; ; {
+		field, kind, length := protowire.ConsumeField(encoded[at:])
+		if length < 0 {
+			return encoded
+		}
+		if field == valueField && kind == protowire.BytesType {
+			return slices.Concat(encoded[:at], encoded[at+length:])
+		}
+		at += length
+	}
 }
 
 // limitMemory exits before a cycle of pages or a wrong page count uses up the host's memory. An intact database needs

@@ -60,7 +60,7 @@ func AppliedIndex(ctx context.Context, path string) (index uint64, err error) {
 func Check(ctx context.Context, path string) (State, error) {
 	s := State{Revision: 1, Compacted: -1, path: path, live: map[string][revisionLength]byte{}}
 	var applied bool
-	err := Walk(ctx, path, func(bucket string, key, value []byte) error {
+	err := walk(ctx, path, withoutValues, func(bucket string, key, value []byte) error {
 		if bucket == "key" {
 			c, err := ParseChange(key, value)
 			if err != nil {
