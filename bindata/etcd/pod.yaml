@@ -114,6 +114,9 @@ spec:
     # The same on every member and in every revision: a member checks it when it applies a change, so that members with
     # different values would end up with different member lists (rule R5.6).
     - {name: ETCD_MAX_LEARNERS, value: "8"}
+    # A member that falls further behind gets the whole database again. etcd's 5,000 last 21 s at 240 writes/s, less than a
+    # restart with some gigabytes. Every member keeps these entries in memory.
+    - {name: ETCD_SNAPSHOT_CATCHUP_ENTRIES, value: "20000"}
     # API servers serve consistent reads from their caches only if etcd tells them often how far they are.
     - {name: ETCD_WATCH_PROGRESS_NOTIFY_INTERVAL, value: 5s}
     # Both as with the stock operator: OpenShift's tests count these warnings, and support asks for profiles.

@@ -1,11 +1,13 @@
 package etcdclient
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
+	"time"
 
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
@@ -64,4 +66,23 @@ func readActivity(metrics io.Reader) (Activity, error) {
 		return Activity{}, errors.New("the metrics do not report which calls are open")
 	}
 	return Activity{Reading: open["Snapshot"] > 0 || open["HashKV"] > 0, Defragmenting: open["Defragment"] > 0}, nil
+}
+
+// Uptime returns for how long the etcd at the client URLs has been running. It compares the clocks of two hosts.
+func (c *Client) Uptime(ctx context.Context, urls []string) (time.Duration, error) {
+	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
+	defer cancel()
+	config, err := c.pool.credentials()
+	if err = cmp.Or(err, checkURLs(urls)); err != nil {
+		return 0, err
+	}
+	return GetAs(ctx, urls[0]+"/metrics", config, func(metrics io.Reader) (time.Duration, error) {
+		parser := expfmt.NewTextParser(model.UTF8Validation)
+		families, err := parser.TextToMetricFamilies(metrics)
+		started := families["process_start_time_seconds"].GetMetric()
+		if len(started) == 0 {
+			return 0, cmp.Or(err, errors.New("the metrics do not report when etcd started"))
+		}
+		return time.Since(time.Unix(int64(started[0].GetGauge().GetValue()), 0)), nil
+	})
 }

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // Limits in time, all from rule R10.
@@ -20,10 +22,7 @@ const (
 )
 
 // DatabaseTimeout is how long a member may take to hash or defragment its database: a minute, and what a slow disk needs.
-func DatabaseTimeout(bytes int64) time.Duration {
-	const bytesPerSecond = 10 << 20
-	return time.Minute + time.Duration(bytes/bytesPerSecond)*time.Second
-}
+func DatabaseTimeout(bytes int64) time.Duration { return time.Minute + facts.SlowReadTime(bytes) }
 
 // askAll is the time within which all members are asked when none of them answers a read that any of them could serve.
 const askAll = time.Second

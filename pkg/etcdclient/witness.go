@@ -14,16 +14,22 @@ import (
 var ErrNoSuchRevision = errors.New("the cluster has not reached this revision")
 
 // HashAt returns the hash of a voter's data at a revision. It may take as long as ctx, but a member that does not serve
-// costs only ProbeTimeout.
+// costs only ProbeTimeout. A large database has only the hashes of PreviousCompaction; the error is ErrNotCompacted for others.
 func (c *Client) HashAt(ctx context.Context, clusterID uint64, m *Member, revision int64) (hash Hash, err error) {
 	probe, cancel := context.WithTimeout(ctx, ProbeTimeout)
 	defer cancel()
-	err = c.ask(probe, clusterID, m, func(ctx context.Context, conn Conn) (Header, error) { return conn.Read(ctx, true) })
+	var status Status
+	err = c.ask(probe, clusterID, m, func(ctx context.Context, conn Conn) (header Header, err error) {
+		if _, status, err = conn.Status(ctx); err != nil {
+			return header, err
+		}
+		return conn.Read(ctx, true)
+	})
 	if err != nil {
 		return hash, err
 	}
 	err = c.ask(ctx, clusterID, m, func(ctx context.Context, conn Conn) (header Header, err error) {
-		header, hash, err = conn.Hash(ctx, revision)
+		header, hash, err = hashOf(ctx, conn, revision, !status.IsLarge())
 		return header, err
 	})
 	if errors.Is(err, rpctypes.ErrFutureRev) {

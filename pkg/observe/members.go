@@ -46,9 +46,6 @@ func (c *conversion) convertMember(from etcdclient.Member, probe Probe, quorumAn
 	if m.Health == facts.Unhealthy {
 		m.UnhealthyFor = c.memory.lasting(unhealthy, m.ID)
 	}
-	if m.Learner {
-		m.StalledFor = c.memory.stalledFor(&m)
-	}
 	return m
 }
 

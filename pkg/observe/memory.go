@@ -29,8 +29,9 @@ type Memory struct {
 	applied map[facts.MemberID]uint64
 	// seenHealthy has the members that some pass found healthy.
 	seenHealthy map[facts.MemberID]bool
-	// weak has the last answer of each member's host.
-	weak map[facts.MemberID]weakReport
+	// weak and transfers have the last answer of each member's host.
+	weak      map[facts.MemberID]weakReport
+	transfers map[facts.MemberID]transferReport
 	// sources of the desired size, as they were last readable.
 	sources replicas.Sources
 	// grown is Snapshot.Grown of the pass before.
@@ -64,6 +65,7 @@ type observation struct {
 func NewMemory(clock func() time.Time) *Memory {
 	return &Memory{
 		clock: clock, applied: map[facts.MemberID]uint64{}, seenHealthy: map[facts.MemberID]bool{}, weak: map[facts.MemberID]weakReport{},
+		transfers: map[facts.MemberID]transferReport{},
 	}
 }
 
@@ -120,15 +122,15 @@ func (m *Memory) weakness(member facts.MemberID, host Host) facts.Weakness {
 	return host.Status.Weakness
 }
 
-// stalledFor returns how long a learner has neither started nor advanced its applied index.
+// stalledFor returns how long a learner has neither received a snapshot nor advanced its applied index.
 func (m *Memory) stalledFor(member *facts.Member) time.Duration {
 	if m.clock == nil {
-		if member.Started {
+		if member.Started || member.Transfer.Receiving() {
 			return 0
 		}
 		return Elapsed
 	}
-	if member.AppliedIndex > m.applied[member.ID] {
+	if member.AppliedIndex > m.applied[member.ID] || member.Transfer.Receiving() {
 		m.applied[member.ID] = member.AppliedIndex
 		delete(m.before, observation{subject: stalled, member: member.ID})
 	}
@@ -140,5 +142,6 @@ func (m *Memory) end(members []facts.Member) {
 	maps.DeleteFunc(m.applied, func(id facts.MemberID, _ uint64) bool {
 		return !slices.ContainsFunc(members, func(member facts.Member) bool { return member.ID == id })
 	})
+	maps.DeleteFunc(m.transfers, func(_ facts.MemberID, r transferReport) bool { return m.last.Sub(r.at) >= MaxGap })
 	maps.DeleteFunc(m.weak, func(_ facts.MemberID, r weakReport) bool { return m.last.Sub(r.at) >= facts.CarryWindow })
 }

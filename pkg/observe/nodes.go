@@ -130,6 +130,7 @@ func (c *conversion) etcdPod(node string) facts.EtcdPod {
 		pod.Revision = revision
 	}
 	pod.DataOf = c.Etcd.Hosts[facts.NodeName(node)].Status.DataOf(c.s.ClusterID)
+	convertCause(&pod, &corev1.ContainerStatus{}, c.Etcd.Hosts[facts.NodeName(node)].Status)
 	for _, status := range pods.Items[i].Status.ContainerStatuses {
 		if status.Name == etcdContainer {
 			if status.State != (corev1.ContainerState{}) {

@@ -47,6 +47,7 @@ func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	c.convertDefragmenting()
 	c.convertDisks()
 	c.convertWeaknesses()
+	c.convertTransfers()
 	c.convertRevisions()
 	c.checkLabels()
 	c.convertAPIServerPods()

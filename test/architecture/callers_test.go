@@ -25,6 +25,14 @@ func TestOnlyPermitsAndHostsStopAVoter(t *testing.T) {
 	}
 }
 
+// R18.6: Copies has each voter read its database, whatever its size.
+func TestNobodyComparesVotersWithoutThePermit(t *testing.T) {
+	got := callersOf(t, func(method *ast.SelectorExpr, n int) bool { return method.Sel.Name == "Copies" && n == 3 })
+	if got = slices.DeleteFunc(got, func(name string) bool { return under(name, "pkg/etcdclient") }); len(got) > 0 {
+		t.Errorf("%v must use PermittedCopies or StoredCopies", got)
+	}
+}
+
 // Copies of the way from a gather to facts and a diagnosis come to differ, and then the commands contradict each other.
 func TestCommandsInspectAClusterInOneWay(t *testing.T) {
 	got := callersOf(t, func(function *ast.SelectorExpr, _ int) bool {

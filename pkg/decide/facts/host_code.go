@@ -26,7 +26,7 @@ const (
 	HostWaitsForLaterCluster HostCode = "WaitingForLaterCluster"
 	// HostWaitsForQuorum: the host has no usable data, and no endpoint returns a member list.
 	HostWaitsForQuorum HostCode = "WaitingForQuorum"
-	// HostWaitsForRoom: the disk has no room for new data beside old data that must be kept.
+	// HostWaitsForRoom: the disk has no room for the database of a new member.
 	HostWaitsForRoom HostCode = "WaitingForRoom"
 	// HostWaitsToBeAdded: the operator has not added a member for the host yet.
 	HostWaitsToBeAdded HostCode = "WaitingToBeAdded"

@@ -35,6 +35,7 @@ type HostStatus struct {
 	// Measures is false on hosts of earlier releases. Weakness is why the member cannot carry the quorum; empty if it can.
 	Measures bool     `json:"measures,omitempty"`
 	Weakness Weakness `json:"weakness,omitempty"`
+	Transfer Transfer `json:"transfer,omitzero"`
 }
 
 // NewHostStatus returns a status of the current format, with the message on one line of limited length.

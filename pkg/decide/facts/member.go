@@ -53,7 +53,7 @@ func (m *Member) IsHealthy() bool { return m.CountsAs() == Healthy }
 // endpoint itself, its node n, or the etcd container there (the second witness of rule R6.1). n is nil when the node is
 // not known. A member that reports its status shows that the operator's way to it works, so its failing reads are its own.
 func (m *Member) DownBesidesProbe(n *Node) bool {
-	if m.CannotServe.Holds() || m.AppliedIndex != 0 && m.UnhealthyFor >= CarryWindow {
+	if m.CannotServe.Holds() || m.AppliedIndex != 0 && m.UnhealthyFor >= CarryWindow && !m.Transfer.Receiving() {
 		return true
 	}
 	if n == nil || !n.Present.Holds() {

@@ -188,8 +188,10 @@ type Member struct {
 	OtherCluster uint64 `json:",omitempty"`
 	// AppliedIndex is the raft index that the member has applied, from its status; 0 when unknown.
 	AppliedIndex uint64
-	// StalledFor is, for a learner, how long it has neither started nor advanced its applied index.
+	// StalledFor is, for a learner, how long it has neither received a snapshot nor advanced its applied index.
 	StalledFor time.Duration
+	// Transfer is what its host reports, while the member receives a snapshot or is a learner that reports no status.
+	Transfer Transfer `json:",omitzero"`
 	// Version and DatabaseBytes are from the member's status, for reports; empty and 0 when unknown.
 	Version       string
 	DatabaseBytes int64

@@ -75,6 +75,8 @@ func podWaitsToJoin(node *facts.Node) reason.Finding {
 	switch {
 	case !pod.Present.Holds():
 		return reason.Finding{Reason: reason.WaitingForEtcdPod, Subject: name}
+	case pod.Cause == facts.HostWaitsToBeAdded && !pod.ContainerReady.Holds():
+		// The kubelet says so only once all containers of the pod have started.
 	case !pod.ContainerRunning.Holds():
 		return reason.Finding{Reason: reason.EtcdContainerNotRunning, Subject: name}
 	case !pod.ContainerReady.Fails():

@@ -43,8 +43,8 @@ func Cause(v *facts.View, node *facts.Node) reason.Finding {
 	return reason.Finding{Reason: why, Subject: string(node.Name), Other: node.Etcd.CauseMessage}
 }
 
-// WithCause corrects a finding about a member that is down, if its host says why, has moved or has a broken link. The usual remedies assume that the host may be
-// lost, and advise deleting its Machine.
+// WithCause corrects a finding about a member that is down, if its host says why, receives a snapshot, has moved or has a
+// broken link. The usual remedies assume that the host may be lost, and advise deleting its Machine.
 func WithCause(v *facts.View, f reason.Finding) reason.Finding {
 	down := f.Subject
 	switch f.Reason {
@@ -57,13 +57,13 @@ func WithCause(v *facts.View, f reason.Finding) reason.Finding {
 	}
 	i := slices.IndexFunc(v.SortedMembers, func(m *facts.HostedMember) bool {
 		_, cut := v.BrokenLinkOf(m.ID)
-		return m.Label() == down && (m.Node != nil && m.Node.Etcd.Cause != "" || movedNode(v, m) != nil || cut)
+		return m.Label() == down && (m.Node != nil && m.Node.Etcd.Cause != "" || movedNode(v, m) != nil || cut || m.Transfer.Receiving())
 	})
 	if i < 0 {
 		return f
 	}
 	m := v.SortedMembers[i]
-	cause := Cause(v, m.Node)
+	cause := cmp.Or(Cause(v, m.Node), transferProgress(v, m))
 	if cause.Reason == "" && movedNode(v, m) != nil && !m.Leaves() {
 		cause = addressChanged(m)
 	}

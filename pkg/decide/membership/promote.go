@@ -22,6 +22,10 @@ func (p *draft) considerPromotions() {
 			p.warn(t, about(m, reason.FalseVoter))
 			continue
 		}
+		if progress := transferProgress(p.View, m); progress.Reason != "" {
+			p.refuse(PromoteLearner, t, progress)
+			continue
+		}
 		if m.StalledFor >= deadAfterRestart {
 			p.warn(t, about(m, reason.LearnerStalled))
 		}

@@ -176,6 +176,8 @@ const (
 	LearnerNotHealthy          Reason = "LearnerNotHealthy"
 	LearnerHasAlarm            Reason = "LearnerHasAlarm"
 	LearnerStalled             Reason = "LearnerStalled"
+	ReceivingSnapshot          Reason = "ReceivingSnapshot"
+	LearnerOpensDatabase       Reason = "LearnerOpensDatabase"
 	EnoughVoters               Reason = "EnoughVoters"
 	SingleNodeKeepsOneVoter    Reason = "SingleNodeKeepsOneVoter"
 	WaitingForThirdMember      Reason = "WaitingForThirdMember"
@@ -427,6 +429,7 @@ const (
 	BackupDue              Reason = "BackupDue"
 	BackupFailed           Reason = "BackupFailed"
 	BackupLate             Reason = "BackupLate"
+	BackupWaitsForMembers  Reason = "BackupWaitsForMembers"
 	BackupWaitsForRoom     Reason = "BackupWaitsForRoom"
 	BackupExceedsShare     Reason = "BackupExceedsShare"
 	BackupHistoryShort     Reason = "BackupHistoryShort"
@@ -775,6 +778,12 @@ var Entries = []Entry{
 		Unblock:    "check the etcd pod on its node with `oc get pods -n openshift-etcd -o wide`",
 		LastResort: "to start over with another host, {destroy}",
 		Destroys:   LosesHost, DegradedAfter: AtOnce},
+	{Reason: ReceivingSnapshot, Rule: R5_3, Group: "Membership: promotions and adds that wait",
+		Message: "member {subject} is receiving the leader's snapshot: {other}",
+		Unblock: "wait; restarting the member or the leader would begin the transfer again"},
+	{Reason: LearnerOpensDatabase, Rule: R5_3, Group: "Membership: promotions and adds that wait",
+		Message: "learner {subject} has received the database, {have} MB, and does not serve it yet",
+		Unblock: "wait; etcd reads the whole database before it serves"},
 	{Reason: EnoughVoters, Rule: R5_2, Group: "Membership: promotions and adds that wait",
 		Message: "learner {subject} is not promoted: etcd has {have} voters, and the limit is {need}",
 		Unblock: "a spare learner needs no action; to grow the control plane, raise the desired number of replicas " +
@@ -920,8 +929,8 @@ var Entries = []Entry{
 		Unblock: "check that node {subject} can reach port 2379 of the other control-plane nodes, and see " +
 			"`oc logs -n openshift-etcd etcd-{subject} -c etcd`", DegradedAfter: 30 * time.Minute},
 	{Reason: EtcdWaitsForRoom, Rule: R12_7, Group: "Hosts",
-		Message: "etcd on node {subject} is waiting for disk space beside old data that it must keep: {other}",
-		Unblock: "free space on the disk with /var/lib/etcd on node {subject}, or move the old data to another disk; it may be the only copy of some writes", DegradedAfter: 5 * time.Minute},
+		Message: "etcd on node {subject} is waiting for disk space: {other}",
+		Unblock: "free space on the disk with /var/lib/etcd on node {subject}, or enlarge it; move old data to another disk instead of deleting it, since it may be the only copy of some writes", DegradedAfter: 5 * time.Minute},
 	{Reason: EtcdDoesNotStart, Rule: R12_7, Group: "Hosts",
 		Message: "etcd does not start on node {subject}: {other}",
 		Unblock: "correct what the host reports; see `oc logs -n openshift-etcd etcd-{subject} -c etcd`", DegradedAfter: 30 * time.Minute},
@@ -1434,6 +1443,9 @@ var Entries = []Entry{
 	{Reason: BackupLate, Rule: R16_2, Group: "Backups",
 		Message: "node {subject} has made no successful backup since {other}",
 		Unblock: "check `oc logs -n openshift-etcd etcd-{subject} -c etcd-backup`", DegradedAfter: time.Hour},
+	{Reason: BackupWaitsForMembers, Rule: R16_1, Group: "Backups",
+		Message: "the backup is waiting for at most half an hour, because {other}",
+		Unblock: Nothing},
 	{Reason: BackupWaitsForRoom, Rule: R16_2, Group: "Backups",
 		Message: "the backup disk has {have} MiB free, and a backup needs {need} MiB",
 		Unblock: "free space on the disk with /var/lib/etcd-auto-backup; backups always leave a fifth of that disk free", DegradedAfter: 3 * time.Hour},

@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	checkEvery = time.Minute
+	checkEvery, checkWhileHeld = time.Minute, 15 * time.Second
 	// For startupTime after the container has started, a member that does not serve yet is checked more often.
 	startupTime, checkDuringStartup = 5 * time.Minute, 5 * time.Second
 	// retryAfter is the time after a backup that failed: another may take as much of the disk.
@@ -47,15 +47,22 @@ func Keep(ctx context.Context, c Config, folder string) {
 	} else if err := c.removeJournal(ctx, folder); err != nil {
 		fmt.Fprintln(c.Log, err)
 	}
+	var heldSince time.Time
 	for began := time.Now(); ctx.Err() == nil; {
 		from := c.ask(ctx, client)
+		from.heldSince = heldSince
 		pause := checkInterval(from.Member, time.Since(began))
 		err := c.backUpIfDue(ctx, from, folder)
+		if errors.Is(err, errHeld) {
+			heldSince, pause, err = cmp.Or(heldSince, c.Now()), checkWhileHeld, nil
+		} else if from.Current.Holds() {
+			heldSince = time.Time{}
+		}
 		select {
 		case wake <- struct{}{}:
 		default:
 		}
-		if err == nil {
+		if err == nil && heldSince.IsZero() {
 			err = c.try(ctx, from, folder)
 		}
 		if err != nil {
@@ -79,6 +86,8 @@ func checkInterval(m decide.Member, running time.Duration) time.Duration {
 	}
 	return checkEvery
 }
+
+var errHeld = errors.New("the backup is waiting for a replacement or a rollout")
 
 // backUpIfDue makes a backup if one is due.
 func (c Config) backUpIfDue(ctx context.Context, from source, folder string) error {
@@ -110,6 +119,11 @@ func (c Config) backUpIfDue(ctx context.Context, from source, folder string) err
 			}
 		}
 		return c.updateStatus(ctx, folder, func(s *Status) { s.Outcome = outcome })
+	}
+	if from.cluster != nil {
+		if wait := decide.WaitsForMembers(s, from.cluster(ctx), s.Now.Sub(cmp.Or(from.heldSince, s.Now))); wait.Reason != "" {
+			return errors.Join(errHeld, c.updateStatus(ctx, folder, func(s *Status) { s.Outcome = say(wait, nil) }))
+		}
 	}
 	if doubt := decide.Doubt(from.compared(ctx).Member); doubt.Reason != "" {
 		// As an error it delays the next comparison, which costs the other voters time.

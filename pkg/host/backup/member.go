@@ -16,7 +16,6 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -38,6 +37,10 @@ type source struct {
 	copy          func(ctx context.Context, to io.Writer) error
 	// defragmenting is the name of a member that does; empty for none.
 	defragmenting string
+	// cluster returns what shows a replacement or a rollout. It is nil if there is no quorum to ask.
+	cluster func(ctx context.Context) decide.Cluster
+	// heldSince is when a due backup began to wait for one; zero if it has not.
+	heldSince time.Time
 	// allHealthy reports whether every member is a healthy voter.
 	allHealthy func(ctx context.Context) facts.Fact
 	// differs reports whether a majority of the voters has other data. It is nil if there is no quorum to ask.
@@ -48,20 +51,6 @@ type source struct {
 func (s source) compared(ctx context.Context) source {
 	s.Outvoted = s.differs != nil && s.differs(ctx)
 	return s
-}
-
-// maxHashed is the size of a database that a member hashes in about 0.2 s. It applies no writes meanwhile.
-const maxHashed = 512 << 20
-
-// differs compares a large database as of the last compaction, at most minutes ago: etcd has that hash in memory.
-func (c Config) differs(ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList, size int64) bool {
-	var revision int64
-	if size > maxHashed {
-		// API servers announce each compaction there. Without it, the current revision is compared.
-		text, _ := client.ReadKey(ctx, c.Endpoint, keyspace.CompactionKey)
-		revision, _ = strconv.ParseInt(text, 10, 64)
-	}
-	return start.Config{DataDirectory: c.DataDirectory, Log: c.Log}.Differs(ctx, client, list, c.Endpoint, revision)
 }
 
 // ask asks the member what it is worth. Another member could answer for it, but a backup is of this one.
@@ -93,8 +82,11 @@ func (c Config) ask(ctx context.Context, client *etcdclient.Client) source {
 		}
 	}
 	self.ClientURLs = []string{c.Endpoint}
-	s.differs = func(ctx context.Context) bool { return c.differs(ctx, client, list, status.DatabaseBytes) }
+	s.differs = func(ctx context.Context) bool {
+		return start.Config{DataDirectory: c.DataDirectory, Log: c.Log}.Differs(ctx, client, list, c.Endpoint, 0)
+	}
 	probes, _ := client.Probe(ctx, list)
+	s.cluster = func(ctx context.Context) decide.Cluster { return askCluster(ctx, client, list) }
 	for _, p := range probes {
 		if p.ID == self.ID {
 			s.Corrupt = p.Corrupt
@@ -104,6 +96,19 @@ func (c Config) ask(ctx context.Context, client *etcdclient.Client) source {
 		}
 	}
 	return s
+}
+
+func askCluster(ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList) (cluster decide.Cluster) {
+	for _, m := range list.Members {
+		if m.Learner {
+			cluster.Learners++
+			continue
+		}
+		// A voter that does not answer may be restarting.
+		uptime, _ := client.Uptime(ctx, m.ClientURLs)
+		cluster.Uptimes = append(cluster.Uptimes, uptime)
+	}
+	return cluster
 }
 
 // askPatiently is ask for a backup that nobody tries again. It waits while the member defragments.

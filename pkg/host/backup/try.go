@@ -22,7 +22,7 @@ import (
 const (
 	// trialFolder, beside the backups, has the data of a trial restore.
 	trialFolder = ".trial-restore"
-	// trialPatience is how long one may take, and checkDuringTrial the time between two questions whether it may go on.
+	// trialPatience is how long a small one may take, and checkDuringTrial the time between two questions whether it may go on.
 	trialPatience    = 30 * time.Minute
 	checkDuringTrial = 10 * time.Second
 	// mostEarlier is how many earlier test restores a host remembers.
@@ -93,7 +93,9 @@ func (c Config) restoreAside(ctx context.Context, from source, b Backup, work st
 	defer os.RemoveAll(work)
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	ctx, cancel := context.WithTimeoutCause(ctx, trialPatience, fmt.Errorf("it timed out after %s", trialPatience))
+	// The backup is verified, copied, opened and hashed.
+	timeout := trialPatience + 4*facts.SlowReadTime(from.database)
+	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("it timed out after %s", timeout))
 	defer cancel()
 	go func() {
 		for ctx.Err() == nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/host/carry"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/host/transfer"
 )
 
 const (
@@ -70,6 +71,10 @@ func (s *Status) read(ctx context.Context) facts.HostStatus {
 	status.FreeBytes, status.Syncs = free, s.syncs.times()
 	if s.member != nil {
 		status.Measures, status.Weakness = true, s.member.Await(ctx)
+	}
+	// A member syncs no WAL while it waits for a snapshot.
+	if status.Transfer = transfer.Read(s.DataDirectory, time.Now()); status.Transfer.Receiving() && status.Weakness == facts.WeakHungDisk {
+		status.Weakness = facts.WeakSilent
 	}
 	if s.Data != nil {
 		if cluster, member := s.Data(); member != 0 {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -51,10 +52,11 @@ func TestAnArchiveIsDeletedOnlyWhileItsClusterServesAndLaterDataIsKept(t *testin
 	}
 }
 
-func TestAHostWithoutRoomBesideOldDataWaits(t *testing.T) {
+func TestAHostWithoutRoomWaitsAndNamesBothSizes(t *testing.T) {
 	for _, list := range []string{"this host is not listed", "this host was added"} {
-		s := Situation{List: lists[list], PeerURL: here, Free: 1 << 20, Need: 2 << 20}
-		if d := Decide(s); d.Step != Wait || d.Code != facts.HostWaitsForRoom {
+		s := Situation{List: lists[list], PeerURL: here, Free: 1 << 30, Need: 2 << 30}
+		if d := Decide(s); d.Step != Wait || d.Code != facts.HostWaitsForRoom ||
+			!strings.Contains(d.Reason, "needs 2050 MiB") || !strings.HasSuffix(d.Reason, "has 1020 MiB") {
 			t.Errorf("%s: got %+v", list, d)
 		}
 	}

@@ -108,6 +108,9 @@ func (c Config) hashOf(
 	return client.HashAt(ctx, cluster, m, revision)
 }
 
+// storedHashInterval is between two looks for the hash of a compaction.
+const storedHashInterval = 10 * time.Second
+
 // CompareRunning compares the member at a client URL with the voters, once there is quorum and until a majority decides
 // (R12.2). It reports whether the data differs. If so, the caller must stop etcd, and the next start asks for the
 // member's removal. Of c it uses DataDirectory, TLS, Now and Log.
@@ -115,6 +118,8 @@ func CompareRunning(ctx context.Context, c Config, endpoint string) bool {
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS})
 	defer client.Close()
 	var next time.Time
+	// covers is the revision up to which the data may be from before this start.
+	var covers int64
 	backoff, asked := pause, 0
 	for ; ctx.Err() == nil; rest(ctx) {
 		list, err := client.MemberList(ctx, []string{endpoint})
@@ -126,14 +131,25 @@ func CompareRunning(ctx context.Context, c Config, endpoint string) bool {
 		if running <= asked && c.Now().Before(next) {
 			continue
 		}
-		result, err := c.compareRunning(ctx, client, list, endpoint)
-		switch result {
-		case agrees:
+		_, status, err := client.Status(ctx, endpoint)
+		if err != nil {
+			continue
+		}
+		covers = cmp.Or(covers, status.Revision)
+		result, revision, err := c.compareRunning(ctx, client, list, endpoint)
+		switch {
+		case result == agrees && (revision >= covers || len(list.Members) == 1):
 			c.logger().Info("The data is the same as that of a majority of the voters")
 			return false
-		case differs:
+		case result == differs:
 			c.logger().Error("Stopping etcd", "error", err)
 			return true
+		case result == agrees || status.IsLarge() && revision == 0:
+			// Later compactions will cover the rest, and asking for their hashes costs nothing.
+			for range storedHashInterval / pause {
+				rest(ctx)
+			}
+			continue
 		}
 		c.logger().Warn("No majority of the voters confirms the data yet", "retry", backoff, "error", err)
 		next, backoff, asked = c.Now().Add(backoff), min(2*backoff, time.Hour), running
@@ -152,21 +168,23 @@ func countRunning(ctx context.Context, client *etcdclient.Client, list etcdclien
 	return running
 }
 
+// compareRunning also returns the revision that was compared; 0 for none.
 func (c Config) compareRunning(
 	ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList, endpoint string,
-) (verdict, error) {
+) (verdict, int64, error) {
 	if len(list.Members) == 1 {
-		return agrees, nil
+		return agrees, 0, nil
 	}
 	revision, own, err := c.hashRunning(ctx, client, list, endpoint, 0)
 	if err != nil {
-		return undecided, err
+		return undecided, 0, err
 	}
-	return c.compare(ctx, client, list, list.AnsweredBy, revision, own)
+	result, err := c.compare(ctx, client, list, list.AnsweredBy, revision, own)
+	return result, revision, err
 }
 
 // Differs reports whether a majority of the voters has other data than the member at a client URL, which has given the
-// list. It compares at a revision, or at the current one for 0, and marks nothing. Of c it uses DataDirectory and Log.
+// list. It compares at a revision, or as hashRunning chooses for 0, and marks nothing. Of c it uses DataDirectory and Log.
 func (c Config) Differs(ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList, endpoint string, revision int64) bool {
 	if !othersAreQuorum(list, list.AnsweredBy) {
 		return false
@@ -180,11 +198,15 @@ func (c Config) Differs(ctx context.Context, client *etcdclient.Client, list etc
 	return result == differs
 }
 
-// hashRunning hashes the data of the member at a client URL at a revision, or at the current one for 0.
+// hashRunning hashes the data of the member at a client URL at a revision. For 0 that is the current one, or in a
+// large database the latest whose hash is stored (R18.6).
 func (c Config) hashRunning(
 	ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList, endpoint string, revision int64,
 ) (int64, hasher, error) {
 	_, status, err := client.Status(ctx, endpoint)
+	if err == nil && revision == 0 && status.IsLarge() {
+		revision, err = client.PreviousCompaction(ctx, endpoint)
+	}
 	if err != nil {
 		return 0, nil, err
 	}

@@ -33,7 +33,7 @@ var errDamaged = errors.New("the data is damaged")
 // Checks says how the data is compared with that of the other members once etcd starts.
 type Checks struct {
 	// SkipInitial turns off etcd's InitialCorruptCheck. It exits if any peer differs, even if that peer is the damaged
-	// one, and it delays the start.
+	// one. It also delays the start, and has all peers hash their databases.
 	SkipInitial bool
 	// CompareLater asks for CompareRunning beside etcd.
 	CompareLater bool
@@ -69,7 +69,11 @@ func (c Config) mark(ctx context.Context, name, evidence string) error {
 // that cannot come later is made: a member that has forgotten entries must not vote.
 func (c Config) inspect(ctx context.Context, client *etcdclient.Client, s Situation) (Checks, error) {
 	spare := s.List != nil && othersAreQuorum(*s.List, s.Data.Member)
-	unverified := Checks{SkipInitial: !spare, CompareLater: true}
+	unverified := Checks{SkipInitial: true, CompareLater: true}
+	if spare {
+		status, err := statusOfWitness(ctx, client, *s.List)
+		unverified.SkipInitial = err != nil || status.IsLarge()
+	}
 	// The WAL is read last: the previous etcd may still be writing, and both other numbers must not be newer.
 	var acknowledged etcdclient.Acknowledged
 	if spare {

@@ -70,8 +70,9 @@ type Situation struct {
 	Until         time.Time
 	// Alone: this is the only member, and it ran a moment ago.
 	Alone bool
-	// Free is the space on the data disk, and Need what a new member takes. Both are 0 unless old data is kept there.
-	Free, Need int64
+	// Free is the space on the data disk, and Need what a new member takes. KeepsOldData: some is set aside there.
+	Free, Need   int64
+	KeepsOldData bool
 	// Disabled: a person does not want etcd to start with these data.
 	Disabled bool
 	// ClusterDisabled: etcd is disabled for the cluster that answers. That is known even if the data is lost or unreadable.
@@ -165,11 +166,21 @@ func (s Situation) withoutData() Decision {
 	case s.Data.Condition == Damaged:
 		return Decision{SetAside, facts.HostStarting, "the data cannot be read, and no member that has started is listed for this host; the data is set aside"}
 	case s.Free < s.Need:
-		return Decision{Wait, facts.HostWaitsForRoom, fmt.Sprintf("a new member needs %d MiB free on the data disk; "+
-			"move the %s* and %s* directories to another disk (they may hold the only copy of some writes)", s.Need>>20+1, aside, BeforeRestore)}
+		return Decision{Wait, facts.HostWaitsForRoom, s.sayRoom()}
 	case i >= 0:
 		return Decision{Join, facts.HostStarting, fmt.Sprintf("etcd joins as member %s", s.List.Members[i].ID)}
 	default:
 		return Decision{Wait, facts.HostWaitsToBeAdded, "the operator has not added a member for " + s.PeerURL + " yet"}
 	}
+}
+
+// sayRoom rounds the sizes, so that the message does not change with each write.
+func (s Situation) sayRoom() string {
+	const step = 10
+	text := fmt.Sprintf("a new member needs %d MiB free on the data disk for the database and its WAL, and the disk has %d MiB",
+		(s.Need>>20/step+1)*step, s.Free>>20/step*step)
+	if s.KeepsOldData {
+		text += fmt.Sprintf("; move the %s* and %s* directories to another disk (they may hold the only copy of some writes)", aside, BeforeRestore)
+	}
+	return text
 }

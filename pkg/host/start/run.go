@@ -126,6 +126,11 @@ func (c Config) run(ctx context.Context) error {
 				return err
 			}
 		default:
+			if d.Code == facts.HostWaitsToBeAdded && c.Now().Sub(began) < patience {
+				// The operator usually adds the member within seconds.
+				time.Sleep(pause / 5)
+				continue
+			}
 			rest(ctx)
 		}
 	}
@@ -182,6 +187,7 @@ func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard ma
 		s.List, s.ClusterDisabled = &list, isDisabledIn(c.HostFolder, list.ClusterID)
 		if s.Data.Condition == Empty {
 			s.Free, s.Need = c.roomToJoin(ctx, client, list)
+			s.KeepsOldData = len(Archives(c.DataDirectory)) > 0
 		}
 		if s.Data.Condition == Readable && s.Data.Cluster != list.ClusterID {
 			replaced, err := client.Replaced(ctx, cluster.Endpoints)
@@ -219,6 +225,10 @@ func URL(address string, port int) string {
 
 // errOvertaken: what was decided holds no more.
 var errOvertaken = errors.New("etcd was restored or disabled while it was about to start")
+
+// maxCatchUp is the largest database for CatchUp. After a restart, etcd takes no entries until it has opened the database, and the
+// leader keeps those since the snapshot for only 30 s. A larger one gains little anyway: its transfer fills etcd's request timeout.
+const maxCatchUp = 512 << 20
 
 // start remembers what the next start needs, waits for the ports, and starts etcd.
 func (c Config) start(ctx context.Context, client *etcdclient.Client, s Situation, d Decision, last started, probes *probes) error {
@@ -260,7 +270,7 @@ func (c Config) start(ctx context.Context, client *etcdclient.Client, s Situatio
 	if threshold := c.defragThreshold(); threshold != "" && mayDefragment(s) {
 		environment[thresholdName] = threshold
 	}
-	if d.Step == Join && c.CatchUp != nil {
+	if d.Step == Join && c.CatchUp != nil && s.Need < newWAL+maxCatchUp {
 		if err := c.checkNotOvertaken(s); err != nil {
 			return err
 		}

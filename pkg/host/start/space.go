@@ -2,6 +2,7 @@ package start
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -48,18 +49,23 @@ func (c Config) removeUnfinishedCopies() bool {
 // newWAL is what etcd allocates for its WAL at the first start: the first file, and the next one.
 const newWAL = 128 << 20
 
-// roomToJoin returns the free space on the data disk, and what a new member takes. Both are 0 if no old data is kept
-// there, since an administrator could move nothing away then.
+// roomToJoin returns the free space on the data disk, and what a new member takes. Both are 0 if the disk cannot be read.
 func (c Config) roomToJoin(ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList) (free, need int64) {
 	free, err := files.Free(c.DataDirectory)
-	if len(Archives(c.DataDirectory)) == 0 || err != nil {
+	if err != nil {
 		return 0, 0
 	}
-	need = newWAL
-	if m := list.Find(list.AnsweredBy); m != nil && len(m.ClientURLs) > 0 {
-		if _, status, err := client.Status(ctx, m.ClientURLs[0]); err == nil {
-			need += status.DatabaseBytes
-		}
+	// Without an answer the size counts as 0. The leader then finds the disk full, which is reported too.
+	status, _ := statusOfWitness(ctx, client, list)
+	return free, newWAL + status.DatabaseBytes
+}
+
+// statusOfWitness returns the status of the member that gave a list.
+func statusOfWitness(ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList) (etcdclient.Status, error) {
+	m := list.Find(list.AnsweredBy)
+	if m == nil || !m.Started() {
+		return etcdclient.Status{}, errors.New("no member has answered")
 	}
-	return free, need
+	_, status, err := client.Status(ctx, m.ClientURLs[0])
+	return status, err
 }

@@ -76,7 +76,7 @@ func recall(seen, judged *facts.Snapshot) {
 		m := &seen.Members[i]
 		before := facts.First(judged.Members, func(other facts.Member) bool { return other.ID == m.ID })
 		m.UnhealthyFor, m.StalledFor, m.UnclaimedFor = before.UnhealthyFor, before.StalledFor, before.UnclaimedFor
-		m.Weakness = cmp.Or(before.Weakness, m.Weakness)
+		m.Weakness, m.Transfer = cmp.Or(before.Weakness, m.Weakness), before.Transfer
 	}
 	seen.Links = judged.Links
 	if !seen.Desired.Known() {

@@ -2,12 +2,16 @@ package compare
 
 import (
 	"context"
+	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -15,6 +19,9 @@ import (
 
 // Name is the controller's name and the prefix of its conditions.
 const Name = "ComparisonController"
+
+// permitTimeout is how long a hash waits for the gate. The voter that was hashed before is weak for half of that time.
+const permitTimeout = facts.CarryWindow
 
 type controller struct {
 	*pass.Operator
@@ -58,10 +65,8 @@ func (c *controller) compare(ctx context.Context, p *pass.Pass) {
 			voters = append(voters, m)
 		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, limit)
-	defer cancel()
 	began := c.Clock.Now()
-	held, err := c.etcd.Copies(ctx, p.Snapshot.ClusterID, voters)
+	held, err := c.readCopies(ctx, p, voters, limit)
 	var copies []rollout.Copy
 	for _, h := range held {
 		copies = append(copies, rollout.Copy{Voter: names[h.Member], Data: strconv.FormatUint(h.Data, 16), Members: strconv.FormatUint(h.Members, 16)})
@@ -69,4 +74,62 @@ func (c *controller) compare(ctx context.Context, p *pass.Pass) {
 	deviation := rollout.Compare(copies)
 	klog.FromContext(ctx).Info("Compared the voters", "voters", len(voters), "took", c.Clock.Since(began), "deviation", deviation, "error", err)
 	c.memory.end(&p.Snapshot, deviation, err)
+}
+
+// readCopies chooses between the present data, which stalls each voter, and hashes that are some minutes old (rule R18.6).
+// An upgrade prefers the first, since a voter that has just restarted has no others.
+func (c *controller) readCopies(ctx context.Context, p *pass.Pass, voters []etcdclient.Member, limit time.Duration) ([]etcdclient.Copy, error) {
+	if len(voters) == 1 {
+		// Its hash could be compared with nothing.
+		return nil, nil
+	}
+	large := slices.ContainsFunc(p.Snapshot.Members, func(m facts.Member) bool { return m.DatabaseBytes > facts.LargeDatabaseBytes })
+	stored := func() []etcdclient.Copy {
+		// Older data cannot show that a difference is gone.
+		if !large || p.Snapshot.VotersAgree.Fails() || differedBefore(p) {
+			return nil
+		}
+		ctx, cancel := context.WithTimeout(ctx, time.Minute)
+		defer cancel()
+		copies, err := c.etcd.StoredCopies(ctx, p.Snapshot.ClusterID, voters)
+		if err != nil {
+			klog.FromContext(ctx).Info("The voters have no stored hashes to compare", "error", err)
+		}
+		return copies
+	}
+	if p.Rollout.Reason != reason.WaitingForComparison && !p.Upgrading() {
+		if copies := stored(); copies != nil {
+			return copies, nil
+		}
+	}
+	if large {
+		limit += time.Duration(len(voters)) * permitTimeout
+	}
+	limited, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	copies, err := c.etcd.PermittedCopies(limited, p.Snapshot.ClusterID, voters, func(id facts.MemberID) error { return c.awaitPermit(limited, id) })
+	if err != nil {
+		if copies := stored(); copies != nil {
+			return copies, nil
+		}
+	}
+	return copies, err
+}
+
+// awaitPermit returns once a pass that began after this call can spare a voter. It asks for a restart, which costs more
+// than a hash: so an upgrade that could restart the voter can also compare it.
+func (c *controller) awaitPermit(ctx context.Context, id facts.MemberID) error {
+	began, why := c.Clock.Now(), reason.Finding{Reason: reason.MemberListUnknown}
+	for ctx.Err() == nil && c.Clock.Since(began) < permitTimeout {
+		c.Source.AskForPass()
+		time.Sleep(2 * pass.Rest)
+		view := facts.NewView(&c.Source.Latest().Snapshot)
+		if m := view.Member(id); m != nil && m.NodeName != "" && !view.ObservedAt.Before(began) {
+			var permit gate.Permit
+			if permit, why = gate.AskNode(view, gate.Install, m.NodeName); permit.Granted() {
+				return nil
+			}
+		}
+	}
+	return fmt.Errorf("etcd cannot spare member %s for a hash of its database, as for a restart: %s", id, why.Message())
 }

@@ -50,6 +50,7 @@ type scene struct {
 	away, lost    int
 	defragmenting facts.MemberID
 	upgrading     bool
+	bytes         int64
 }
 
 // podOf is the ConfigMap with the pod of a revision.
@@ -66,6 +67,12 @@ type conn struct {
 func (c conn) Hash(ctx context.Context, revision int64) (etcdclient.Header, etcdclient.Hash, error) {
 	c.scene.hashes++
 	return c.Conn.Hash(ctx, revision)
+}
+
+func (c conn) Status(ctx context.Context) (etcdclient.Header, etcdclient.Status, error) {
+	header, status, err := c.Conn.Status(ctx)
+	status.DatabaseUsed = c.scene.bytes
+	return header, status, err
 }
 
 func run(t *testing.T, name string, test func(*scene)) {
@@ -101,7 +108,7 @@ func (s *scene) pass() reason.Reason {
 	seen.VotersAgree, seen.Defragmenting = facts.Unknown, s.defragmenting
 	etcd := observe.Etcd{}
 	for i, m := range list.Members {
-		seen.Members[i].ID = m.ID
+		seen.Members[i].ID, seen.Members[i].DatabaseBytes = m.ID, s.bytes
 		etcd.Members = append(etcd.Members, etcdclient.Member{ID: m.ID, Name: m.Name, ClientURLs: m.ClientURLs})
 		seen.NodeStatuses[i].Current, seen.Nodes[i].Etcd.Revision = s.runs[i], s.runs[i]
 		if i == s.away {
@@ -316,6 +323,21 @@ func TestVotersAreComparedOnceADay(t *testing.T) {
 		after(s, 5*time.Minute, 0)
 		s.degraded(reason.VotersDiffer, "the data of node-b")
 	})
+}
+
+// R18.6
+func TestALargeDatabaseIsHashedOnlyWithThePermit(t *testing.T) {
+	for away, hashes := range map[int]int{-1: 3, 1: 0} {
+		run(t, fmt.Sprint("away: ", away), func(s *scene) {
+			s.bytes, s.away = 2<<30, away
+			for range 70 {
+				s.pass()
+			}
+			if got := s.pass(); s.hashes != hashes || (got == reason.InstallingRevision) != (hashes > 0) {
+				s.Errorf("databases were read %d times, and the rollout says %s", s.hashes, got)
+			}
+		})
+	}
 }
 
 func (s *scene) member(i int) facts.MemberID {

@@ -34,6 +34,7 @@ type row struct {
 	observe.ReportedOutage
 	observe.ReportedVote
 	observe.ReportedWeakness
+	observe.ReportedTransfer
 }
 
 // table returns the data of the ConfigMap: key is the member's id in hexadecimal. A database size stays as it was published
@@ -43,7 +44,7 @@ func table(s *facts.Snapshot, broken []facts.Link, published map[string]string) 
 	view := facts.NewView(s)
 	for _, m := range view.SortedMembers {
 		r := rowOf(m)
-		r.Weakness = view.Fault(m)
+		r.Weakness, r.Transfer = view.Fault(m), m.Transfer
 		for _, l := range broken {
 			if l.From == m.ID {
 				r.BrokenLinks = append(r.BrokenLinks, observe.ReportedLink{To: l.To.String(), Error: l.Error, Weakness: l.Weakness.Lasting()})

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
@@ -28,6 +29,8 @@ const (
 	// A new learner is probed every learnerInterval during its first learnerWindow. No object changes when it has started,
 	// and the kubelet reports its pod as ready only seconds later.
 	learnerInterval, learnerWindow = 500 * time.Millisecond, 30 * time.Second
+	// transferInterval takes their place while the learner receives and opens the database.
+	transferInterval = 2 * time.Second
 )
 
 type controller struct {
@@ -45,6 +48,8 @@ type controller struct {
 	backoff time.Duration
 	// changedAt is when the last change was answered: a pass that began before shows the member list from before.
 	changedAt time.Time
+	// transferredAt is when a learner was last seen busy with its snapshot.
+	transferredAt time.Time
 	// refused are the reasons why members are not removed, by Machine, and existing the peer URLs that a member has already:
 	// what events say.
 	refused, existing news
@@ -125,11 +130,18 @@ func deathConfirmedAt(p *pass.Pass) time.Time {
 	return time.Time{}
 }
 
-// nextProbeOfLearner returns when a learner that is starting is probed again; the zero time if there is none.
+// nextProbeOfLearner returns when a learner or its host, which is starting, is probed again; the zero time if there is none.
 func (c *controller) nextProbeOfLearner(p *pass.Pass) time.Time {
-	switch decide.Joining(&p.Membership).Reason {
+	since := c.changedAt
+	switch joining := decide.Joining(&p.Membership); joining.Reason {
+	case reason.ReceivingSnapshot, reason.LearnerOpensDatabase:
+		c.transferredAt = c.Clock.Now()
+		return c.transferredAt.Add(transferInterval)
+	case reason.EtcdContainerNotRunning:
+		since = facts.First(p.Objects.Pods.Items, func(pod corev1.Pod) bool { return pod.Name == "etcd-"+joining.Subject }).CreationTimestamp.Time
+		fallthrough
 	case reason.WaitingForLearnerToStart, reason.LearnerNotHealthy, reason.WaitingForLearnerToCatchUp, reason.LearnerCannotCarry:
-		if c.Clock.Since(c.changedAt) < learnerWindow {
+		if min(c.Clock.Since(since).Abs(), c.Clock.Since(c.transferredAt)) < learnerWindow {
 			return c.Clock.Now().Add(learnerInterval)
 		}
 	}

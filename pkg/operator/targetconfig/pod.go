@@ -129,6 +129,12 @@ func (s Settings) fill(container map[string]any) {
 	if container["name"] != etcdContainer {
 		return
 	}
+	// The probes leave a slow disk the time to open or defragment 8 GiB. A larger quota gets more.
+	for _, name := range []string{"startupProbe", "livenessProbe"} {
+		if probe, _ := container[name].(map[string]any); s.Quota > 8<<30 && probe["failureThreshold"] != nil {
+			probe["failureThreshold"] = int64(probe["failureThreshold"].(float64)) * s.Quota / (8 << 30)
+		}
+	}
 	variables, _ := container["env"].([]any)
 	container["env"] = append(variables, s.variables()...)
 }
