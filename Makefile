@@ -179,7 +179,7 @@ test-fuzz: ## Run every fuzz target for FUZZTIME (default 60s) each
 	@GO=$(GO) FUZZTIME=$(FUZZTIME) hack/fuzz.sh
 
 .PHONY: test-all
-test-all: test test-ci simulate test-model test-oc test-minio test-power-cuts test-bit-flips test-remedies test-next-etcd test-fips test-exhaustive-full test-model-full test-lab-full test-fuzz ## Run everything that tests, the local control plane included
+test-all: test test-ci simulate test-model test-oc test-minio test-power-cuts test-bit-flips test-remedies test-next-etcd test-fips test-exhaustive-full test-model-full test-lab-full test-fuzz bench-real-size ## Run everything that tests, the local control plane included
 
 .PHONY: mutate
 mutate: ## Break the code in small ways and see that a test notices
@@ -188,6 +188,12 @@ mutate: ## Break the code in small ways and see that a test notices
 .PHONY: bench
 bench: ## Run the benchmarks
 	$(GO) test -run '^$$' -bench . -benchmem ./pkg/... ./internal/...
+
+DATABASE_MB ?= 2000
+.PHONY: bench-real-size
+bench-real-size: build lab-parts ## Replace a member and roll out beside DATABASE_MB (2000) of data, with plain etcd and with the operator
+	$(GO_BUILD) -o bin/tools/ ./test/performance
+	bin/tools/performance bin $(DATABASE_MB)
 
 .PHONY: clean
 clean: ## Remove what the build left in this folder
