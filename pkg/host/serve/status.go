@@ -17,7 +17,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/host/carry"
-	"github.com/openshift/cluster-etcd-operator/pkg/internal/host/transfer"
 )
 
 const (
@@ -73,7 +72,7 @@ func (s *Status) read(ctx context.Context) facts.HostStatus {
 		status.Measures, status.Weakness = true, s.member.Await(ctx)
 	}
 	// A member syncs no WAL while it waits for a snapshot.
-	if status.Transfer = transfer.Read(s.DataDirectory, time.Now()); status.Transfer.Receiving() && status.Weakness == facts.WeakHungDisk {
+	if status.Transfer = readTransfer(s.DataDirectory, time.Now()); status.Transfer.Receiving() && status.Weakness == facts.WeakHungDisk {
 		status.Weakness = facts.WeakSilent
 	}
 	if s.Data != nil {

@@ -58,7 +58,7 @@ type Config struct {
 	Prepare func(Checks)
 	// OnHold, if given, is called each time the decision is to wait or to refuse.
 	OnHold func()
-	// CatchUp, if set, runs the etcd of a member that joins until it has the cluster's data. Start follows.
+	// CatchUp, if set, runs the etcd of a member that joins until it has the cluster's data, unless that is large. Start follows.
 	CatchUp func(ctx context.Context, environment map[string]string) error
 	// Start puts etcd in the place of this process, with these variables besides its own; it returns only if that fails.
 	Start func(environment map[string]string) error
@@ -226,10 +226,6 @@ func URL(address string, port int) string {
 // errOvertaken: what was decided holds no more.
 var errOvertaken = errors.New("etcd was restored or disabled while it was about to start")
 
-// maxCatchUp is the largest database for CatchUp. After a restart, etcd takes no entries until it has opened the database, and the
-// leader keeps those since the snapshot for only 30 s. A larger one gains little anyway: its transfer fills etcd's request timeout.
-const maxCatchUp = 512 << 20
-
 // start remembers what the next start needs, waits for the ports, and starts etcd.
 func (c Config) start(ctx context.Context, client *etcdclient.Client, s Situation, d Decision, last started, probes *probes) error {
 	if err := os.MkdirAll(c.DataDirectory, 0o700); err != nil {
@@ -270,7 +266,8 @@ func (c Config) start(ctx context.Context, client *etcdclient.Client, s Situatio
 	if threshold := c.defragThreshold(); threshold != "" && mayDefragment(s) {
 		environment[thresholdName] = threshold
 	}
-	if d.Step == Join && c.CatchUp != nil && s.Need < newWAL+maxCatchUp {
+	// A large database is opened only once: meanwhile the leader would drop entries that the learner needs (rule R12.2).
+	if d.Step == Join && c.CatchUp != nil && s.Need <= newWAL+facts.LargeDatabaseBytes {
 		if err := c.checkNotOvertaken(s); err != nil {
 			return err
 		}

@@ -12,18 +12,14 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/ports"
-	"github.com/openshift/cluster-etcd-operator/pkg/internal/host/transfer"
 )
 
-// installInterval is between two looks whether etcd has installed a snapshot.
-const installInterval = 10 * time.Millisecond
+// stopTimeout is how long etcd may take to stop before it is killed.
+const stopTimeout = 5 * time.Second
 
 // CatchUp runs a new learner until it has the cluster's data, and stops it (rule R12.2). etcd serves clients only once it has
 // applied the entry with which it announces itself. A new learner usually gets that entry inside the leader's snapshot, misses
 // it, and announces itself again only after the request timeout: 7 s, or 27 s in OpenShift's etcd. Its next start does so at once.
-//
-// So that the database is opened only once, etcd is killed as soon as it has moved the snapshot into place. It has recorded
-// that in its WAL before, and its next start goes on from there as after any crash.
 //
 // Meanwhile etcd's client and metrics ports are private, so nothing takes the learner for healthy and promotes it.
 func CatchUp(ctx context.Context, command []string, environment map[string]string, log io.Writer) error {
@@ -43,22 +39,14 @@ func CatchUp(ctx context.Context, command []string, environment map[string]strin
 		etcd.Env = append(etcd.Env, name+"="+value)
 	}
 	etcd.Stdout, etcd.Stderr = log, log
-	etcd.WaitDelay = pause
+	etcd.Cancel, etcd.WaitDelay = func() error { return etcd.Process.Signal(syscall.SIGTERM) }, stopTimeout
 	etcd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := etcd.Start(); err != nil {
 		return fmt.Errorf("start etcd: %w", err)
 	}
-	data := environment["ETCD_DATA_DIR"]
 	go func() {
 		defer stop()
-		for ctx.Err() == nil && !transfer.IsInstalled(data) {
-			time.Sleep(installInterval)
-		}
-	}()
-	// A leader with a short log sends no snapshot.
-	go func() {
-		defer stop()
-		for ctx.Err() == nil && (transfer.Read(data, time.Now()).Receiving() || !hasCaughtUp(ctx, addresses[0])) {
+		for ctx.Err() == nil && !hasCaughtUp(ctx, addresses[0]) {
 			time.Sleep(pause)
 		}
 	}()

@@ -36,6 +36,8 @@ func (l *observation) askLinks(ctx context.Context, members []etcdclient.Member)
 	if l.AskLinks == nil {
 		return func() {}
 	}
+	// A snapshot fills a slow link. Probes would slow it down, and blame the link for the packets that it drops.
+	members = slices.DeleteFunc(slices.Clone(members), func(m etcdclient.Member) bool { return m.ID == l.receiving })
 	answer := make(chan []facts.Link, 1)
 	go func() { answer <- l.AskLinks(ctx, members) }()
 	return func() {

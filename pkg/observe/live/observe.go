@@ -43,6 +43,7 @@ func (o *Observer) Observe(ctx context.Context) observe.Observation {
 	o.configs.Store(new(l.configs))
 	seen, problems := observe.Snapshot(l.pass(), o.Memory)
 	l.Snapshot = seen
+	o.receiving = facts.First(seen.Members, func(m facts.Member) bool { return m.Learner && m.Transfer.Receiving() }).ID
 	l.report(problems...)
 	slices.SortFunc(l.Faults, func(a, b error) int { return cmp.Compare(a.Error(), b.Error()) })
 	l.Faults = slices.CompactFunc(l.Faults, func(a, b error) bool { return a.Error() == b.Error() })

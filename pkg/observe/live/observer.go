@@ -53,6 +53,8 @@ type Observer struct {
 	caches
 	attendance *attendance
 	lastLinks  atomic.Pointer[lastLinks]
+	// receiving is the learner that was receiving a snapshot in the last observation; 0 for none.
+	receiving facts.MemberID
 	// configs are the ConfigMaps config-<revision> that API servers run; they never change.
 	configs  atomic.Pointer[map[string]*corev1.ConfigMap]
 	onChange func()

@@ -30,7 +30,7 @@ const (
 	// and the kubelet reports its pod as ready only seconds later.
 	learnerInterval, learnerWindow = 500 * time.Millisecond, 30 * time.Second
 	// transferInterval takes their place while the learner receives and opens the database.
-	transferInterval = 2 * time.Second
+	transferInterval = 5 * time.Second
 )
 
 type controller struct {

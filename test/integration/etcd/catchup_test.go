@@ -28,7 +28,7 @@ func TestALearnerThatNeedsASnapshotDoesNotWaitForATimeout(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if log := string(content); !strings.Contains(log, "saved database snapshot to disk") || strings.Contains(log, "failed to publish") {
+	if log := string(content); !strings.Contains(log, "applied snapshot") || strings.Contains(log, "failed to publish") {
 		t.Errorf("it got no snapshot, or it waited:\n%s", log)
 	}
 }

@@ -129,8 +129,7 @@ func TestANewMemberReceivesALargeDatabaseOnceAndOpensItOnce(t *testing.T) {
 	c.serves(t, learner)
 	log, err := os.ReadFile(filepath.Join(learner.folder, "log"))
 	must(t, err)
-	// The second line would end an opening by the first process.
-	if bytes.Count(log, []byte("saved database snapshot to disk")) != 1 || learner.said("restored mvcc store") {
+	if bytes.Count(log, []byte("saved database snapshot to disk")) != 1 || bytes.Count(log, []byte("starting an etcd server")) != 1 {
 		t.Errorf("its log:\n%s", log)
 	}
 }
