@@ -139,8 +139,11 @@ func parseTime(text string, now time.Time) (time.Time, error) {
 			text = strings.Join(words[:3], " ") + found[5] + " " + words[3]
 		}
 	}
-	at, ok := parseIn(text, now.In(time.FixedZone("", offset)))
+	at, ambiguous, ok := parseIn(text, now.In(time.FixedZone("", offset)))
 	switch name := zoneName.FindStringSubmatch(text); {
+	case ambiguous && found != nil:
+		return at, fmt.Errorf("it is ambiguous: that time has not come yet today, since it is %s now. "+
+			"Check the time zone; if you mean yesterday, write %s", now.In(at.Location()).Format("15:04 -07:00"), at.Format(time.RFC3339))
 	case ok && found != nil && max(offset, -offset) <= 14*3600:
 		return at, nil
 	case ok && found == nil:
@@ -153,12 +156,13 @@ func parseTime(text string, now time.Time) (time.Time, error) {
 	return at, errors.New("write a time with its zone, such as 2026-03-01T14:03:07Z or '14:03 UTC', or one such as '10m ago'")
 }
 
-// parseIn reads a time in the zone of now. Without a date, it is the last one that has passed.
-func parseIn(text string, now time.Time) (time.Time, bool) {
+// parseIn reads a time in the zone of now. Without a date, it is the last one that has passed. If that was yesterday, a
+// wrong zone is more likely, so it is ambiguous unless midnight has only just passed.
+func parseIn(text string, now time.Time) (_ time.Time, ambiguous, ok bool) {
 	for _, clock := range clocks {
 		for _, date := range dates {
 			if at, err := time.ParseInLocation(date+clock, text, now.Location()); err == nil {
-				return at, true
+				return at, false, true
 			}
 		}
 		for day, back := range map[string]int{"": 0, "TODAY ": 0, "YESTERDAY ": 1} {
@@ -167,10 +171,11 @@ func parseIn(text string, now time.Time) (time.Time, bool) {
 				continue
 			}
 			if day == "" && at.After(now) {
-				back = 1
+				at = at.AddDate(0, 0, -1)
+				return at, now.Sub(at) > time.Hour, true
 			}
-			return at.AddDate(0, 0, -back), true
+			return at.AddDate(0, 0, -back), false, true
 		}
 	}
-	return time.Time{}, false
+	return time.Time{}, false, false
 }
