@@ -90,6 +90,10 @@ func (b *Backup) refusal(err error) error {
 	if _, ofSystem := errors.AsType[*fs.PathError](err); ofSystem || errors.Is(err, context.Canceled) {
 		return fmt.Errorf("check %s: %w", b.Name(), err)
 	}
+	if errors.Is(err, errNoHash) && b.Manifest == nil {
+		return fmt.Errorf("check %s: %w; copy the backup again, or use another. If it is DIR/member/snap/db, and DIR/member/wal "+
+			"is there too, `undo-restore.sh DIR` restores it", b.Name(), err)
+	}
 	return fmt.Errorf("check %s: %w; copy the backup again, or use another", b.Name(), err)
 }
 

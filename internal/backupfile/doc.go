@@ -11,5 +11,7 @@
 //	shelf.go    where backups lie with their journal: a directory, the hosts or the bucket
 //	past.go     chooses and fetches what leads to a moment
 //	moment.go   makes an ordinary backup of that moment
+//	latest.go   how far the data in a directory or a bucket reaches
+//	rebuild.go  what a rebuild tells the restore on a new host
 //	list.go     the list of backups that commands print
 package backupfile

@@ -46,6 +46,11 @@ func (p *Past) At(ctx context.Context, target journal.Target) (*Backup, error) {
 
 func (p *Past) replay(ctx context.Context, target journal.Target, from, to time.Time) error {
 	l, err := p.list(ctx, from, to)
+	if target.Latest && (err == nil || errors.Is(err, errNoJournal)) {
+		if taken, err := p.takeLaterBackup(ctx, l); taken {
+			return err
+		}
+	}
 	if err != nil {
 		return err
 	}

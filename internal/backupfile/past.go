@@ -37,6 +37,8 @@ type Past struct {
 	// broken has the locations of backups and the file names of segments that could not be read.
 	broken []string
 	warned bool
+	// location is what was opened.
+	location string
 }
 
 // OpenPast opens a directory, an archive of one, an s3:// address, or for an empty location o.Hosts. The caller closes it.
@@ -73,6 +75,7 @@ func (b *Backup) past(ctx context.Context, location string) (_ *Past, err error)
 		}
 		p.shelf = local(location)
 	}
+	p.location = location
 	return p, nil
 }
 
@@ -105,8 +108,7 @@ func (p *Past) list(ctx context.Context, from, to time.Time) (List, error) {
 		}
 	}
 	if p.warned = true; err == nil && len(l.Segments) == 0 {
-		err = errors.New("no journal was found for that time: `oc etcd backups` lists the times that can be restored. " +
-			"On a host, it is in /var/lib/etcd-auto-backup/journal; copy that directory with a backup")
+		err = errNoJournal
 	}
 	l.Segments = slices.DeleteFunc(l.Segments, func(s journal.Segment) bool { return slices.Contains(p.broken, filepath.Base(s.Path)) })
 	// The backups with their keys come first, from new to old.

@@ -55,6 +55,11 @@ func (l local) List(context.Context, time.Time, time.Time) (all List, err error)
 		}
 		journals = directories
 	}
+	for _, directory := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(directories, journals)))) {
+		if _, unread := os.ReadDir(directory); !errors.Is(unread, fs.ErrNotExist) {
+			all.note(unread)
+		}
+	}
 	for _, directory := range directories {
 		found, unread := Find(directory)
 		all.note(unread)
@@ -103,6 +108,7 @@ func (b bucket) List(ctx context.Context, from, to time.Time) (all List, err err
 			all.Segments = append(all.Segments, p.Segments...)
 		}
 	}
+	all.Problems = b.Problems()
 	return all, err
 }
 
@@ -122,7 +128,7 @@ func JournalIn(ctx context.Context, copies []offsite.Copy, o offsite.Options) (l
 		if err == nil {
 			var spans []journal.Span
 			spans, err = j.Span(ctx)
-			l.Restorable = append(l.Restorable, spans...)
+			l.Restorable, l.Problems = append(l.Restorable, spans...), append(l.Problems, j.Problems()...)
 			j.Close()
 		}
 		l.note(err)

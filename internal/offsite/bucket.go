@@ -3,6 +3,7 @@ package offsite
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"path"
@@ -25,8 +26,6 @@ type Journal struct {
 	options Options
 	// copies are sorted by time.
 	copies []Copy
-	// named: the copy to begin with was named, and with it the cluster.
-	named bool
 	// receipts are those that were read, by hour.
 	receipts map[time.Time][]receipt
 }
@@ -49,7 +48,7 @@ func OpenJournal(ctx context.Context, location string, o Options) (*Journal, err
 		return nil, err
 	}
 	j := &Journal{store: store, options: o, copies: []Copy{store.copyAt(store.directory, 0)}, receipts: map[time.Time][]receipt{}}
-	if j.named = j.copies[0].URL != ""; !j.named {
+	if j.copies[0].URL == "" {
 		if j.copies, err = store.List(ctx, time.Now()); err == nil {
 			err = store.checkOneDirectory(j.copies)
 		}
@@ -71,18 +70,10 @@ func (j *Journal) Newest() time.Time { return j.copies[len(j.copies)-1].Time }
 // Bases returns the copies from the last one before a time to another time. It refuses if several clusters wrote to the
 // directory around those times, since the last copy may then be of either.
 func (j *Journal) Bases(ctx context.Context, from, to time.Time) ([]Base, error) {
-	var around []receipt
-	for _, c := range j.copies {
-		if !j.named && c.Time.After(from.Add(-recentHours*time.Hour)) && c.Time.Before(to.Add(recentHours*time.Hour)) {
-			b, err := j.base(ctx, c)
-			if err != nil {
-				return nil, err
-			}
-			around = append(around, receipt{Copy: b.Copy})
-		}
-	}
-	if err := checkOneCluster(around); err != nil {
+	if err := j.checkNoClone(ctx, from, to); errors.Is(err, errShared) {
 		return nil, fmt.Errorf("%w; name a copy of the one that you mean, from before that time", err)
+	} else if err != nil {
+		return nil, err
 	}
 	return j.bases(ctx, from, to)
 }
@@ -129,7 +120,8 @@ func (j *Journal) base(ctx context.Context, c Copy) (Base, error) {
 // versions has the first version of each object with a prefix, or "" if that is the current one. It is empty if the
 // credentials cannot list versions.
 func (j *Journal) versions(ctx context.Context, prefix string) map[string]string {
-	listed, _ := j.store.originals(ctx, prefix, true)
+	listed, err := j.store.originals(ctx, prefix, true)
+	j.store.passOver(listings, prefix, err)
 	versions := map[string]string{}
 	for _, object := range listed {
 		if versions[object.Key] = ""; !object.IsLatest {

@@ -12,4 +12,6 @@
 //	fetch.go     downloads, decrypts and verifies a copy
 //	journal.go   uploads the journal in pieces
 //	bucket.go    finds and fetches those
+//	clusters.go  tells a clone from a restored cluster
+//	unread.go    counts what a reader could not read
 package offsite

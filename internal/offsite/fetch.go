@@ -106,6 +106,30 @@ func IsCopy(location string) bool {
 	return strings.HasSuffix(location, suffix) || bytes.Equal(start, []byte(AgeHeader))
 }
 
+// DirectoryOf returns the directory of a copy's s3:// URL, and any other location as it is.
+func DirectoryOf(location string) string {
+	if strings.HasPrefix(location, scheme) && strings.HasSuffix(location, suffix) {
+		location, _ = path.Split(location)
+	}
+	return location
+}
+
+// BucketFor returns where later data than a backup's may be: its own location if that is in a bucket, or else the bucket
+// of the settings. It is empty if there are none.
+func (o Options) BucketFor(location string) (string, error) {
+	if strings.HasPrefix(location, scheme) {
+		return location, nil
+	}
+	settings, err := ReadSettings(o.Settings)
+	if settings[Bucket] != "" {
+		return scheme + strings.TrimPrefix(settings[Bucket], scheme), nil
+	}
+	if errors.Is(err, os.ErrNotExist) {
+		return "", nil
+	}
+	return "", err
+}
+
 // Fetch writes the files of a copy into an empty directory, and returns the location of that copy. The location is a
 // downloaded file, the URL of a copy, or the URL of a directory for its newest copy. After an error, the caller must
 // discard what was written.
@@ -209,7 +233,7 @@ func (o Options) open(location string, settings Settings) (*Store, error) {
 	}
 	store, err := open(settings, remote)
 	if err == nil {
-		store.skipSignature = o.SkipSignature
+		store.skipSignature, store.unread = o.SkipSignature, &unread{keys: map[[2]string]map[string]bool{}}
 	}
 	return store, err
 }
@@ -228,6 +252,9 @@ func (o Options) openSource(ctx context.Context, location string, settings Setti
 		return nil, err
 	}
 	key, err := store.resolve(ctx)
+	for _, problem := range store.problems() {
+		fmt.Fprintf(o.Progress, "WARNING: %s.\n", problem)
+	}
 	if err != nil {
 		store.Close()
 		return nil, err
@@ -273,11 +300,13 @@ func (s *Store) resolve(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	// A copy is good without its receipt, so receipts that cannot be read stop nothing.
-	recent, _ := s.receiptsUntil(ctx, path.Dir(key), all[len(all)-1].Time, recentHours)
-	if err := checkOneCluster(recent); err != nil {
+	s.directory = path.Dir(key)
+	j := Journal{store: s, options: Options{Progress: io.Discard}, copies: all, receipts: map[time.Time][]receipt{}}
+	if err = j.checkNoClone(ctx, j.Newest(), j.Newest()); errors.Is(err, errShared) {
 		return "", fmt.Errorf("%w; name one of them", err)
 	}
+	// A copy is good without its receipt.
+	s.passOver("checks for a clone of the cluster", key, err)
 	return key, nil
 }
 

@@ -62,6 +62,7 @@ func (s *Store) piece(ctx context.Context, cluster string, slot time.Time, versi
 	key := s.slotKey(cluster, slot)
 	object, err := s.download(ctx, key, version)
 	if isMissing(err) {
+		s.passOver(journalPieces, key, err)
 		return Piece{}, nil
 	} else if err != nil {
 		return Piece{}, fmt.Errorf("read from %s: %w", s.URL(), err)
@@ -69,6 +70,7 @@ func (s *Store) piece(ctx context.Context, cluster string, slot time.Time, versi
 	said, err := readStatement(object, slotFormat, keys)
 	if _ = object.Close(); object.err != nil || err != nil || said.Cluster != cluster ||
 		!strings.HasPrefix(said.Object, slot.UTC().Format(timeLayout)) {
+		s.passOver(journalPieces, key, cmp.Or(err, errMisplaced))
 		return Piece{}, object.err
 	}
 	for i, segment := range said.Segments {

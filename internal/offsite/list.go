@@ -75,6 +75,7 @@ func List(ctx context.Context, location string, o Options) ([]Copy, error) {
 // It tries a listing of versions, a plain listing and the receipts, since stores and credentials may lack the first two.
 func (s *Store) List(ctx context.Context, now time.Time) ([]Copy, error) {
 	all, err := s.listObjects(ctx, true)
+	s.passOver(listings, s.directory, err)
 	if len(all) == 0 && answers(err) {
 		all, err = s.listObjects(ctx, false)
 	}

@@ -2,6 +2,7 @@ package offsite
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -60,6 +61,7 @@ func (s *Store) receiptsIn(ctx context.Context, directory string, hour time.Time
 		key := receiptKey(directory, hour, free)
 		object, err := s.download(ctx, key, versions[key])
 		if isMissing(err) {
+			s.passOver(copyReceipts, key, err)
 			break
 		}
 		if err != nil {
@@ -70,7 +72,9 @@ func (s *Store) receiptsIn(ctx context.Context, directory string, hour time.Time
 			return nil, 0, object.err
 		}
 		r := receipt{s.copyAt(path.Join(directory, said.Object), said.Bytes), said.Recipients, said.Revision}
-		if r.Cluster = said.Cluster; err == nil && sameHour(r.Time, hour) && !slices.Contains(all, r) {
+		if r.Cluster = said.Cluster; err != nil || !sameHour(r.Time, hour) {
+			s.passOver(copyReceipts, key, cmp.Or(err, errMisplaced))
+		} else if !slices.Contains(all, r) {
 			all = append(all, r)
 		}
 	}

@@ -16,6 +16,8 @@ const (
 	DestinationKey   = "destination"
 	// Off is the Destination of settings with which no copy can be made.
 	Off = "off"
+	// Drill is a Destination that no Secret has, so a cluster that is restored with it uploads nothing.
+	Drill = "drill"
 )
 
 // ErrRolledBack is why a host with the key RolledBack uploads nothing.

@@ -41,6 +41,8 @@ type Store struct {
 	encryption encrypt.ServerSide
 	// skipSignature accepts any receipt.
 	skipSignature bool
+	// unread is nil unless the store was opened to choose a copy or a moment.
+	unread *unread
 }
 
 // Open checks the settings, and sends nothing yet. The caller closes the store.
