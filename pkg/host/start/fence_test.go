@@ -172,4 +172,14 @@ func TestAHostThatIsDisabledForAnotherClusterCountsIfEtcdCannotStartThere(t *tes
 		}
 		stop()
 	}
+	// The asker has missed the restore, and the other host has kept its marker.
+	for recorded, want := range map[uint64]string{0xc1: "c1", 0xc2: ""} {
+		stop := r.otherReports(t, Revision{ClusterID: recorded}, serve.Config{TLS: theirs, Handlers: map[string]http.Handler{
+			string(DisabledRoute): answer(Disabled{Cluster: "c1"}),
+		}})
+		if got := AskDisabled(t.Context(), r.other.String(), config, "c1"); got.Cluster != want {
+			t.Errorf("with data of cluster %x: got %+v", recorded, got)
+		}
+		stop()
+	}
 }

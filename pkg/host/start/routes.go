@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
+	"strconv"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -48,12 +49,17 @@ func AskRevision(ctx context.Context, address string, config *tls.Config) (recor
 // answer, the zero value. cluster is the id of the cluster that the caller takes part in.
 func AskDisabled(ctx context.Context, address string, config *tls.Config, cluster string) Disabled {
 	disabled, _ := DisabledRoute.Ask(ctx, address, config)
-	if disabled.Cluster != "" && disabled.Cluster != cluster {
-		// The host took part in another restore. Only it knows whether the file is about its present data, or it has none.
-		status, _ := serve.AskStatus(ctx, address, config)
-		if status.Code != facts.HostDisabled && status.Code != facts.HostWaitsForQuorum {
-			return Disabled{}
-		}
+	if disabled.Cluster == "" {
+		return disabled
+	}
+	// Earlier releases left the file when the host joined a restored cluster. A host without data has no record.
+	record, _ := RevisionRoute.Ask(ctx, address, config)
+	status, _ := serve.AskStatus(ctx, address, config)
+	joinedAnother := record.ClusterID != 0 && strconv.FormatUint(record.ClusterID, 16) != disabled.Cluster ||
+		status.DataCluster != "" && status.DataCluster != disabled.Cluster
+	// After another restore, only the host knows whether the file is about its present data, or it has none.
+	if (disabled.Cluster != cluster || joinedAnother) && status.Code != facts.HostDisabled && status.Code != facts.HostWaitsForQuorum {
+		return Disabled{}
 	}
 	return disabled
 }

@@ -235,6 +235,12 @@ func (c Config) start(ctx context.Context, client *etcdclient.Client, s Situatio
 		if err := clearForJoin(c.DataDirectory, c.Now(), c.Log); err != nil {
 			return err
 		}
+		// A marker for an earlier cluster would tell the next restore that etcd cannot start here.
+		if !isDisabledIn(c.HostFolder, s.List.ClusterID) {
+			if err := os.RemoveAll(c.remembered(DisabledFile)); err != nil {
+				return err
+			}
+		}
 	}
 	if err := files.WriteJSON(ctx, c.remembered(startedFile), last); err != nil && d.Step == Join {
 		return err
