@@ -74,6 +74,7 @@ const (
 
 	R17_11 Rule = "R17.11"
 	R17_13 Rule = "R17.13"
+	R17_14 Rule = "R17.14"
 
 	R18_1 Rule = "R18.1"
 	R18_2 Rule = "R18.2"
@@ -499,6 +500,15 @@ const (
 	RebuildNotRestored     Reason = "RebuildNotRestored"
 	RebuildLostKubeletRuns Reason = "RebuildLostKubeletRuns"
 	RebuildWaitsForKubelet Reason = "RebuildWaitsForKubelet"
+
+	LaterSourceExists        Reason = "LaterSourceExists"
+	DataOutvoted             Reason = "DataOutvoted"
+	BackupArchiveDamaged     Reason = "BackupArchiveDamaged"
+	EncryptionKeysUnreadable Reason = "EncryptionKeysUnreadable"
+	BackupCAsUnknown         Reason = "BackupCAsUnknown"
+	BackupCAsExpired         Reason = "BackupCAsExpired"
+	OnlyArbiterLeft          Reason = "OnlyArbiterLeft"
+	RebuildOfAnotherCluster  Reason = "RebuildOfAnotherCluster"
 )
 
 // AtOnce is the deadline of a Reason that counts as Degraded as soon as it is found.
@@ -1592,23 +1602,24 @@ var Entries = []Entry{
 		Unblock: "to repair one member, see docs/restore.md#a-damaged-member; to roll back the whole cluster, unset the variable"},
 	{Reason: BackupOfAnotherCluster, Rule: R17_6, Group: "Restores",
 		Message: "the backup may be from another cluster: {other}",
-		Unblock: "choose a backup from /var/lib/etcd-auto-backup, or add --force to replace this cluster with the one in the backup"},
+		Unblock: "choose a backup from /var/lib/etcd-auto-backup; to bring a lost cluster back on new hosts, use " +
+			"`oc etcd rebuild` and not a new installation"},
 	{Reason: BackupOfAnotherRelease, Rule: R17_6, Group: "Restores",
 		Message: "the backup is from OpenShift {subject}, and this cluster runs {other}",
-		Unblock: "choose a backup from {other}, or add --force if the control-plane hosts still run {subject}"},
+		Unblock: "choose a backup from {other}, unless the control-plane hosts still run {subject}"},
 	{Reason: EncryptionKeyInBackup, Rule: R17_6, Group: "Restores",
 		Message: "the API server on this host lacks encryption key {subject}, so it could not read the restored Secrets and ConfigMaps",
 		Unblock: "run `sudo /usr/local/bin/restore-encryption-keys.sh {other}` on each control-plane host, which takes the key from the backup"},
 	{Reason: EncryptionKeyLost, Rule: R17_6, Group: "Restores",
 		Message: "neither the API server on this host nor the backup has encryption key {subject}, which the restored Secrets and ConfigMaps need",
-		Unblock: "put the backup's static_kuberesources_TIME.tar.gz beside its snapshot, or choose a newer backup; --force restores without the key"},
+		Unblock: "put the backup's static_kuberesources_TIME.tar.gz beside its snapshot, or choose a newer backup"},
 	{Reason: EncryptionKeyNotKept, Rule: R17_6, Group: "Restores",
 		Message: "the API servers use encryption key {subject}, which cannot be added to the restored data, so objects written with it would become unreadable",
 		Unblock: "run `sudo /usr/local/bin/restore-encryption-keys.sh --replace BACKUP` on each control-plane host, with a backup of the data " +
 			"to restore; the API is then down until you restore"},
 	{Reason: EncryptionKeyElsewhere, Rule: R17_6, Group: "Restores",
 		Message: "the API servers have encryption keys that are newer than the backup, and this host has no API server to take them from",
-		Unblock: "restore on a control-plane host that runs an API server, or add --force if none of those hosts will return"},
+		Unblock: "restore on a control-plane host that runs an API server, unless none of those hosts will return"},
 	{Reason: RestoreInProgress, Rule: R17_9, Group: "Restores",
 		Message: "restored from {subject}; {have} of {need} members are back",
 		Unblock: Nothing},
@@ -1636,10 +1647,36 @@ var Entries = []Entry{
 	{Reason: RebuildWaitsForKubelet, Rule: R17_11, Group: "Restores",
 		Message: "no kubelet named {subject} has reached the API server since the restore",
 		Unblock: "check that this is the name that rebuild.sh printed, and that `api-int` leads to that host"},
+	{Reason: LaterSourceExists, Rule: R17_14, Group: "Restores",
+		Message: "{subject} has later data",
+		Unblock: "to keep those writes, run {other}"},
+	{Reason: DataOutvoted, Rule: R17_6, Group: "Restores",
+		Message: "{subject} differs from the data of a majority of the voters",
+		Unblock: "run disable-etcd.sh here and the command on another host, or restore a backup; going on would copy " +
+			"the damage to every member"},
+	{Reason: BackupArchiveDamaged, Rule: R17_6, Group: "Restores",
+		Message: "the backup is damaged: {other}",
+		Unblock: "the snapshot is intact, and --force restores it without the archive's keys and CAs"},
+	{Reason: EncryptionKeysUnreadable, Rule: R17_6, Group: "Restores",
+		Message: "cannot check the encryption keys: {other}",
+		Unblock: "repair that file, or copy it again"},
+	{Reason: BackupCAsUnknown, Rule: R17_6, Group: "Restores",
+		Message: "the backup's CAs are unknown, since its ConfigMaps are encrypted, and this host may no longer trust them",
+		Unblock: "put its static_kuberesources_TIME.tar.gz beside the snapshot"},
+	{Reason: BackupCAsExpired, Rule: R17_6, Group: "Restores",
+		Message: "all CAs of the backup have expired, so neither the operator nor a restarted API server could reach etcd",
+		Unblock: "restore a newer backup"},
+	{Reason: OnlyArbiterLeft, Rule: R17_11, Group: "Restores",
+		Message: "this host is an arbiter and no master answers, so no API server and no operator would run after the restore",
+		Unblock: "if the masters are gone for good, run cluster-backup.sh here, and give that backup to `oc etcd rebuild`; " +
+			"see docs/rebuild.md#only-the-arbiter-is-left"},
+	{Reason: RebuildOfAnotherCluster, Rule: R17_11, Group: "Restores",
+		Message: "this API server belongs to another cluster than the backup",
+		Unblock: "check --kubeconfig, and that `api` leads to the new host"},
 	{Reason: QuorumNotLost, Rule: R17_5, Group: "Restores",
 		Message: "the cluster has quorum, so it needs no restore",
 		Unblock: "to replace a lost member, see docs/replace-machine.md#if-the-old-host-is-dead"},
 	{Reason: LaterDataElsewhere, Rule: R17_5, Group: "Restores",
 		Message: "{subject} has data up to revision {have}, and this host only up to {need}",
-		Unblock: "run the command on {subject} instead; if its data is damaged, add --force here to go on without those changes"},
+		Unblock: "run the command on {subject} instead, unless its data is damaged"},
 }
