@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,15 +19,20 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
+const offsiteSettings = resources + "/" + offsite.HostDirectory
+
 // takingBackup completes a command whose argument is a backup.
 func takingBackup(command *cobra.Command, c *restore.Config) *cobra.Command {
-	c.Fetch.Settings = filepath.Join(resources, offsite.HostDirectory)
+	c.Fetch.Settings = offsiteSettings
 	c.Fetch.AddFlags(command.Flags())
 	c.At.AddFlags(command.Flags())
 	command.Args = func(command *cobra.Command, arguments []string) error {
 		if c.At != (journal.Target{}) && len(arguments) == 0 {
-			c.Backup = backups
 			return nil
+		}
+		// A script may pass a variable that is not set.
+		if slices.Contains(arguments, "") {
+			return errNoBackup
 		}
 		return cobra.ExactArgs(1)(command, arguments)
 	}

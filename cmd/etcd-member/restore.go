@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"golang.org/x/term"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
@@ -25,6 +26,8 @@ import (
 // hostFolder has what the host remembers, and its programs.
 const hostFolder = resources + "/etcd-host"
 
+var errNoBackup = errors.New("nothing was changed: specify the backup directory")
+
 func restoreCommand() *cobra.Command {
 	c := &restore.Config{OneMember: os.Getenv("ETCD_ETCDCTL_RESTORE") != ""}
 	return takingBackup(restoring(c, &cobra.Command{
@@ -32,16 +35,19 @@ func restoreCommand() *cobra.Command {
 		Short: "Restore etcd on this host from a backup",
 		Long: `Restore etcd on this host from a backup. The operator re-adds the other members.
 The backup is first checked and restored beside the current data. Only then is etcd stopped; its old data is kept.
-It can be interrupted at any time and run again.`,
+It can be interrupted at any time and run again.
+With --at latest and no BACKUP, it takes the newest of this host's data, its journal and the bucket.`,
 		Example: `  etcd-member restore --dry-run /var/backup/etcd
   etcd-member restore --lost master-1,master-2 /var/backup/etcd
+  etcd-member restore --dry-run --at latest
   etcd-member restore --at 2026-03-01T14:03:07Z
   etcd-member restore --identity key.txt s3://etcd-backups`,
 	}), c)
 }
 
 func quorumRestoreCommand() *cobra.Command {
-	return restoring(&restore.Config{}, &cobra.Command{
+	c := &restore.Config{}
+	command := restoring(c, &cobra.Command{
 		Use:   "quorum-restore",
 		Short: "Recover from permanent quorum loss with the data on this host",
 		Long: `Recover from permanent quorum loss with the data on this host. The operator re-adds the other members.
@@ -50,6 +56,8 @@ Run it on the host with the latest data. It works like a restore, and can be int
   etcd-member quorum-restore --lost master-1,master-2`,
 		Args: cobra.NoArgs,
 	})
+	command.Flags().StringVar(&c.Fetch.Settings, "settings", offsiteSettings, "directory with the keys of the etcd-offsite Secret, to look for later data in the bucket")
+	return command
 }
 
 func undoCommand() *cobra.Command {
@@ -68,11 +76,12 @@ It works like a restore: the current data is kept, so running it twice undoes th
 // restoring completes the command for a restore. Its argument names the backup.
 func restoring(c *restore.Config, command *cobra.Command) *cobra.Command {
 	c.End, c.Now, c.Out = wake.EndEtcd, time.Now, os.Stdout
-	var yes bool
+	c.Fetch.Settings = offsiteSettings
+	addConsent(command, c)
 	command.RunE = func(command *cobra.Command, arguments []string) error {
 		// A script may pass a variable that is not set. Without it, the data of this host would be restored.
 		if slices.Contains(arguments, "") {
-			return errors.New("nothing was changed: specify the backup directory")
+			return errNoBackup
 		}
 		if err := findCertificate(&c.TLS); err != nil {
 			return err
@@ -83,22 +92,37 @@ func restoring(c *restore.Config, command *cobra.Command) *cobra.Command {
 		for _, folder := range arguments {
 			c.Backup = folder
 		}
-		if !yes && term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stdout.Fd())) {
-			c.Confirm = func(ctx context.Context) error { return confirm(ctx, os.Stdin, os.Stdout) }
-		}
+		c.Flags = map[string]string{}
+		command.Flags().Visit(func(f *pflag.Flag) {
+			c.Flags[f.Name] = f.Value.String()
+			if list, ok := f.Value.(pflag.SliceValue); ok {
+				c.Flags[f.Name] = strings.Join(list.GetSlice(), ",")
+			}
+		})
 		return restore.Run(command.Context(), *c)
 	}
 	flags := command.Flags()
 	addTLS(flags, &c.TLS)
 	flags.BoolVar(&c.DryRun, "dry-run", false, "run all checks and a test restore, and show what would be lost and how long it would take; change nothing")
 	flags.StringSliceVar(&c.Lost, "lost", nil, "name or address of a host that is switched off, and stays off until the restore has finished")
-	flags.BoolVar(&yes, "yes", false, "do not ask for confirmation; without a terminal, nothing is asked anyway")
-	flags.BoolVar(&c.Force, "force", false, "restore although the data does not fit this cluster, or another host has later data; the checks for a split brain and for disk space stay on")
 	flags.StringVar(&c.Node, "name", "", "name of the member on this host; by default, taken from the file name of its certificate")
 	flags.StringVar(&c.Endpoint, "endpoint", local, "client URL of the member on this host")
 	flags.StringVar(&c.DataDirectory, "data-dir", dataDirectory, "etcd's data directory")
 	flags.StringVar(&c.HostFolder, "host-dir", hostFolder, "directory for the host's state")
 	return command
+}
+
+// addConsent adds the flags that answer a command's question and override its refusals.
+func addConsent(command *cobra.Command, c *restore.Config) {
+	flags := command.Flags()
+	yes := flags.Bool("yes", false, "do not ask for confirmation; without a terminal, nothing is asked anyway")
+	flags.StringSliceVar(&c.Override, "override", nil, "go on despite the refusal with this `NAME`, which the refusal prints")
+	flags.BoolVar(&c.Force, "force", false, "override all refusals that --override can; the checks for a split brain and for disk space stay on")
+	command.PreRun = func(*cobra.Command, []string) {
+		if !*yes && term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stdout.Fd())) {
+			c.Confirm = func(ctx context.Context) error { return confirm(ctx, os.Stdin, os.Stdout) }
+		}
+	}
 }
 
 // confirm returns nil if the administrator answers yes.
@@ -121,7 +145,7 @@ func confirm(ctx context.Context, in io.Reader, out io.Writer) error {
 }
 
 func keysCommand() *cobra.Command {
-	c := restore.Config{DataDirectory: dataDirectory, Out: os.Stdout}
+	c := restore.Config{DataDirectory: dataDirectory, HostFolder: hostFolder, Endpoint: local, Out: os.Stdout}
 	var replace bool
 	command := takingBackup(&cobra.Command{
 		Use:   "restore-encryption-keys BACKUP",
@@ -136,12 +160,15 @@ time, when a restore asks for it.`,
 			for _, location := range arguments {
 				c.Backup = location
 			}
+			// Without a certificate, the host's files tell its cluster.
+			_ = findCertificate(&c.TLS)
 			if replace {
 				return c.ReplaceKeys(command.Context(), resources, wake.EndAPIServer)
 			}
 			return c.AddKeys(command.Context(), resources, wake.EndAPIServer)
 		},
 	}, &c)
+	addConsent(command, &c)
 	command.Flags().BoolVar(&replace, "replace", false, "use only the backup's keys; the current data may be unreadable until you restore")
 	return command
 }

@@ -115,6 +115,21 @@ func Decide(s Situation) Decision {
 	return Decision{Step: Restore, Why: []reason.Finding{{Reason: reason.RestorePossible}}}
 }
 
+// Refusals returns all that Decide would refuse, one after the other, as the administrator sees to each.
+func Refusals(s Situation) (why []reason.Finding) {
+	for d := Decide(s); d.Step == Refuse; d = Decide(s) {
+		switch why = append(why, d.Why...); d.Why[0].Reason {
+		case reason.RestoreWaitsForRoom:
+			s.Free = s.Need
+		case reason.LaterDataElsewhere:
+			s.Force = true
+		default:
+			return why
+		}
+	}
+	return why
+}
+
 func outdated(cause string) Decision {
 	return Decision{Step: Refuse, Why: []reason.Finding{{Reason: reason.RestoreOutdated, Other: cause}}}
 }

@@ -196,3 +196,13 @@ func restores(t *testing.T, others []truth) bool {
 		}
 	}
 }
+
+func TestAllRefusalsComeTogether(t *testing.T) {
+	var got []reason.Reason
+	for _, f := range Refusals(Situation{Own: true, Need: 1, Others: []Host{{Name: "a", Runs: facts.True, Revision: 2}, {Name: "b"}}}) {
+		got = append(got, f.Reason)
+	}
+	if !slices.Equal(got, []reason.Reason{reason.RestoreWaitsForRoom, reason.LaterDataElsewhere, reason.RestoreWaitsForHost, reason.RestoreWaitsForSilent}) {
+		t.Error(got)
+	}
+}

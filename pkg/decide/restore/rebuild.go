@@ -12,6 +12,10 @@ type Rebuild struct {
 	First string
 	// Restored: the cluster's revision is as far above the backup's as a restore puts it.
 	Restored bool
+	// Foreign: it is not the cluster of the backup.
+	Foreign bool
+	// Arbiters may outlive the masters, and cannot serve alone.
+	Arbiters []string
 	// Old are the control-plane Nodes of the backup that still exist, and were not created again.
 	Old []string
 	// Members are those that the operator has reported since the restore. It may not run yet.
@@ -47,10 +51,12 @@ type Finishing struct {
 
 // Finish returns the Nodes that are lost, and the requests that let the first host in.
 //
-// It never deletes the Node of a member. A host cannot have one without a kubelet, and a kubelet that reaches the API
-// renews its lease or asks for a certificate. So the Node of any host that shows up is kept, and nothing is deleted
-// until the first one has: a mistyped name would otherwise cost a host with an old name its Node.
+// It never deletes a Node that a kubelet uses. One that reaches the API renews its lease or asks for a certificate.
+// Nothing is deleted until the first host has shown up: a mistyped name would otherwise cost a host its Node.
 func Finish(r Rebuild) (f Finishing) {
+	if r.Foreign {
+		return Finishing{Refusal: []reason.Finding{{Reason: reason.RebuildOfAnotherCluster}}}
+	}
 	if !r.Restored {
 		return Finishing{Refusal: []reason.Finding{{Reason: reason.RebuildNotRestored}}}
 	}
@@ -61,13 +67,18 @@ func Finish(r Rebuild) (f Finishing) {
 		return Finishing{Wait: []reason.Finding{{Reason: reason.RebuildWaitsForKubelet, Subject: r.First}}}
 	}
 	for _, node := range r.Old {
+		renewed := slices.Contains(r.Renewed, node)
+		hasCertificate := renewed || slices.ContainsFunc(r.Requests, func(q Request) bool {
+			return q.Node == node && q.ofKubelet() && (q.Serving || !q.Pending)
+		})
 		switch {
-		// A new host with the name of a lost one takes over its Node.
-		case node == r.First, slices.Contains(r.Members, node), asks(node):
-		case slices.Contains(r.Renewed, node):
-			f.Refusal = append(f.Refusal, reason.Finding{Reason: reason.RebuildLostKubeletRuns, Subject: node})
-		default:
+		case slices.Contains(r.Members, node), renewed && slices.Contains(r.Arbiters, node):
+		// A new host with an old name must register anew: the Node's provider ID and OVN chassis ID cannot be changed.
+		case !hasCertificate:
 			f.Delete = append(f.Delete, node)
+		case node == r.First, asks(node):
+		default:
+			f.Refusal = append(f.Refusal, reason.Finding{Reason: reason.RebuildLostKubeletRuns, Subject: node})
 		}
 	}
 	if len(f.Refusal) > 0 {

@@ -20,10 +20,13 @@ func TestHowARebuildIsFinished(t *testing.T) {
 		want string
 	}{
 		"a new name":                     {Rebuild{First: "d", Requests: []Request{joins("d")}}, "[] delete [a b c] approve [csr-d]"},
-		"an old name":                    {Rebuild{First: "a", Requests: []Request{joins("a")}}, "[] delete [b c] approve [csr-a]"},
+		"an old name":                    {Rebuild{First: "a", Requests: []Request{joins("a")}}, "[] delete [a b c] approve [csr-a]"},
+		"an old name that was approved":  {Rebuild{First: "a", Requests: []Request{{Node: "a", Client: true, ByBootstrapper: true}}}, "[] delete [b c] approve []"},
+		"the arbiter is left":            {Rebuild{First: "d", Renewed: list("c d"), Arbiters: list("c")}, "[] delete [a b] approve []"},
+		"another cluster":                {Rebuild{First: "a", Renewed: list("a"), Foreign: true}, "[RebuildOfAnotherCluster] delete [] approve []"},
 		"a kubelet with a certificate":   {Rebuild{First: "a", Renewed: list("a worker")}, "[] delete [b c] approve []"},
 		"a mistyped name":                {Rebuild{First: "aa", Requests: []Request{joins("a")}}, "[RebuildWaitsForKubelet] delete [] approve []"},
-		"a second host with an old name": {Rebuild{First: "d", Requests: []Request{joins("b"), joins("d")}}, "[] delete [a c] approve [csr-d]"},
+		"a second host with an old name": {Rebuild{First: "d", Requests: []Request{joins("b"), joins("d")}}, "[] delete [a b c] approve [csr-d]"},
 		"a lost host is back":            {Rebuild{First: "d", Renewed: list("b"), Requests: []Request{joins("d")}}, "[RebuildLostKubeletRuns] delete [] approve []"},
 		"it has rejoined etcd":           {Rebuild{First: "a", Renewed: list("a b"), Members: list("a b")}, "[] delete [c] approve []"},
 		"all kinds of requests": {Rebuild{First: "d", Requests: []Request{
@@ -74,7 +77,7 @@ func TestARebuildNeverDeletesTheNodeOfAMember(t *testing.T) {
 			}
 			for _, node := range Finish(r).Delete {
 				// As long as the named host has not shown up, the only member may be any that has not either.
-				if slices.Contains(alive, node) || !slices.Contains(alive, first) {
+				if slices.Contains(r.Members, node) || slices.Contains(r.Renewed, node) || !slices.Contains(alive, first) {
 					t.Fatalf("Node %s is deleted in %+v", node, r)
 				}
 			}

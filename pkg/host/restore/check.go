@@ -3,14 +3,11 @@ package restore
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net/url"
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
@@ -18,36 +15,26 @@ import (
 
 // check refuses a backup that does not fit this host (rule R17.6).
 func (r *restoring) check(ctx context.Context) error {
-	f := decide.Fit{Directory: cmp.Or(r.Origin, r.Backup), Host: r.identity(ctx), Backup: decide.Identity{UID: r.contents.SystemUID, Release: r.contents.OpenShift}}
-	if m := r.backup.Manifest; m != nil && m.Cluster != "" {
-		f.Backup.Clusters = []string{m.Cluster}
-	}
-	for _, m := range r.contents.Members {
-		f.Backup.Addresses = append(f.Backup.Addresses, hostsOf(m.PeerURLs)...)
-	}
-	if len(r.contents.EncryptionKeys) > 0 {
-		var err error
-		if f.Keys, f.ArchivedKeys, err = missingKeys(r.contents.EncryptionKeys, &r.backup, filepath.Dir(r.HostFolder)); err != nil && !r.Force {
-			return fmt.Errorf("check the encryption keys (--force skips that): %w", err)
-		}
-	}
-	return r.refuseUnlessForced(decide.Check(f))
+	host := r.identity(ctx)
+	r.checkCluster(host)
+	// Without the identities, so that overriding that refusal overrides no other.
+	f := decide.Fit{Directory: cmp.Or(r.Origin, r.Backup)}
+	f.Host.Release, f.Backup.Release = host.Release, r.contents.OpenShift
+	f.Keys, f.ArchivedKeys = r.missingKeys()
+	r.refuse(decide.Check(f)...)
+	return nil
 }
 
-func (r *restoring) refuseUnlessForced(why []reason.Finding) error {
-	for i, f := range why {
-		if f.Reason == reason.EncryptionKeyInBackup && r.backup.Replayed {
-			const script = "restore-encryption-keys.sh "
-			why[i].Remedy = strings.Replace(f.Unblock(), script, fmt.Sprintf("%s--revision %d ", script, r.contents.Revision), 1)
-		}
+// checkCluster refuses a backup of another cluster.
+func (r *restoring) checkCluster(host decide.Identity) {
+	saved := decide.Identity{UID: r.contents.SystemUID}
+	if m := r.backup.Manifest; m != nil && m.Cluster != "" {
+		saved.Clusters = []string{m.Cluster}
 	}
-	if len(why) > 0 && !r.Force {
-		return refusal(why)
+	for _, m := range r.contents.Members {
+		saved.Addresses = append(saved.Addresses, hostsOf(m.PeerURLs)...)
 	}
-	for _, f := range why {
-		fmt.Fprintf(r.Out, "WARNING: %s.\n", f.Message())
-	}
-	return nil
+	r.refuse(decide.Check(decide.Fit{Host: host, Backup: saved})...)
 }
 
 // identity returns what this host knows of its cluster: from etcd if that serves, else from the database, else from the

@@ -2,6 +2,7 @@
 // pkg/decide/restore says when that may be.
 //
 //	restore.go  the steps; until the last one the old cluster goes on
+//	sources.go  finds the newest data; refusals.go collects what speaks against the restore
 //	check.go    whether the backup fits this host; keys.go for the encryption keys
 //	keepkeys.go keeps the encryption keys that are in use now; keydata.go edits their Secrets
 //	own.go      makes a backup of this host's present or earlier data

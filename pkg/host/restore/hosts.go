@@ -64,6 +64,14 @@ func (r *restoring) formerEndpoints() []string {
 // remembered asks the other hosts, when the old cluster has no quorum: the members that this host lists, those from before
 // an earlier restore, and those that a disabled host lists. This host may have been down while the members changed.
 func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
+	// The record lags behind the member, which answers its peers even without quorum. A stopped one lists nobody.
+	own, _ := serve.AskMembers(ctx, net.JoinHostPort(r.address, strconv.Itoa(start.PeerPort)), r.TLS)
+	for _, m := range own {
+		if m.Name != "" && m.Name != r.Node {
+			r.learn(m.PeerURLs)
+		}
+	}
+	r.withoutData = nil
 	members, err := r.otherAddresses()
 	if err != nil {
 		return nil, err
@@ -88,12 +96,31 @@ func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
 			}
 			done = append(done, address)
 			h.Name, h.Lost = r.nameOf(address), slices.ContainsFunc(r.Lost, func(name string) bool { return r.addressOf(ctx, name) == address })
-			others = append(others, h)
+			h.Lost = h.Lost || !h.Answers && h.Runs == facts.Unknown && r.wasJustRemoved(address, own)
+			if others = append(others, h); h.Answers && (h.Revision == 0 || h.Outvoted) {
+				r.withoutData = append(r.withoutData, address)
+			}
 			r.learn(listed[i])
 		}
 		former = without(former, r.learned)
 	}
 	return others, nil
+}
+
+// wasJustRemoved reports whether this host's member lists all hosts on record but one. If instead the member has missed
+// that one's joining, it still is no quorum by itself.
+func (r *restoring) wasJustRemoved(address string, members []backup.Member) bool {
+	if len(members) == 0 {
+		members = r.stored().Members
+	}
+	var listed []string
+	for _, m := range members {
+		listed = append(listed, hostsOf(m.PeerURLs)...)
+	}
+	recorded := hostsOf(r.cluster.Endpoints)
+	return slices.Contains(listed, r.address) && len(without(listed, recorded)) == 0 &&
+		slices.Equal(without(recorded, listed), []string{address}) &&
+		(r.cluster.ID == "" || r.cluster.ID == strconv.FormatUint(r.data.Cluster, 16))
 }
 
 // askHost returns what a host says of itself, and the members that it lists if it is disabled.

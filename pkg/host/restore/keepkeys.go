@@ -34,8 +34,8 @@ type configurations map[string]backupfile.Encryption
 // make the next configuration from that data, and would drop a key with which objects are written until then.
 func (r *restoring) keepKeys(ctx context.Context) error {
 	live, err := r.keysOnHost()
-	if err != nil && !r.Force {
-		return fmt.Errorf("check the encryption keys (--force skips that): %w", err)
+	if err != nil {
+		r.refuse(reason.Finding{Reason: reason.EncryptionKeysUnreadable, Other: err.Error()})
 	}
 	if apiServerDirectory(r.resources()) == "" {
 		return r.checkKeysElsewhere(ctx)
@@ -55,9 +55,7 @@ func (r *restoring) keepKeys(ctx context.Context) error {
 	}
 	if k, lacks := restored.unknownWriteKey(live[kubeAPIServer]); lacks && !r.own && !r.Undo {
 		why := decide.Check(decide.Fit{Directory: cmp.Or(r.Origin, r.Backup), Keys: []string{k.Name}, ArchivedKeys: namesOf(archived.Keys())})
-		if err := r.refuseUnlessForced(why); err != nil {
-			return err
-		}
+		r.refuse(why...)
 	}
 	unknown := r.addKeysOfPresent(ctx, live, restored, known)
 	for _, server := range slices.Sorted(maps.Keys(live)) {
@@ -71,9 +69,7 @@ func (r *restoring) keepKeys(ctx context.Context) error {
 		}
 		switch {
 		case len(plan.Lost) > 0 && server == kubeAPIServer:
-			if err := r.refuseUnlessForced([]reason.Finding{{Reason: reason.EncryptionKeyNotKept, Subject: keyNames(plan.Lost)}}); err != nil {
-				return err
-			}
+			r.refuse(reason.Finding{Reason: reason.EncryptionKeyNotKept, Subject: keyNames(plan.Lost)})
 		case len(plan.Lost) > 0:
 			r.warnOfKeys(server)
 		case len(plan.Add) > 0 && server == kubeAPIServer:
@@ -84,9 +80,6 @@ func (r *restoring) keepKeys(ctx context.Context) error {
 					"To keep it on, set spec.encryption.type of apiserver/cluster after the restore.")
 			}
 		}
-	}
-	if r.hostChanges == nil {
-		r.hostChanges = map[string]hostObject{}
 	}
 	for key, value := range restored.changes {
 		r.hostChanges[key] = hostObject{value: value}
@@ -180,7 +173,8 @@ func (r *restoring) checkKeysElsewhere(ctx context.Context) error {
 			}
 		}
 		if restored.values[name] == nil {
-			return r.refuseUnlessForced([]reason.Finding{{Reason: reason.EncryptionKeyElsewhere}})
+			r.refuse(reason.Finding{Reason: reason.EncryptionKeyElsewhere})
+			break
 		}
 	}
 	return nil

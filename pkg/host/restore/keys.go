@@ -16,18 +16,25 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
 
 // missingKeys returns those of the needed keys that this host's API server lacks, and the keys that the backup has.
-func missingKeys(needed []string, b *backupfile.Backup, resources string) (missing, archived []string, err error) {
-	own, _, err := hostEncryption(resources)
-	if err != nil {
-		return nil, nil, err
+func (r *restoring) missingKeys() (missing, archived []string) {
+	needed := r.contents.EncryptionKeys
+	if len(needed) == 0 {
+		return nil, nil
 	}
-	saved, err := b.Encryption()
+	own, _, err := hostEncryption(r.resources())
+	saved, unread := r.backup.Encryption()
+	// A damaged archive has a refusal of its own.
+	if !errors.Is(unread, backupfile.ErrArchive) {
+		err = errors.Join(err, unread)
+	}
 	if err != nil {
-		return nil, nil, err
+		r.refuse(reason.Finding{Reason: reason.EncryptionKeysUnreadable, Other: err.Error()})
+		return nil, nil
 	}
 	archived = namesOf(saved.Keys())
 	for _, name := range needed {
@@ -37,7 +44,7 @@ func missingKeys(needed []string, b *backupfile.Backup, resources string) (missi
 			missing = append(missing, name)
 		}
 	}
-	return missing, archived, nil
+	return missing, archived
 }
 
 func namesOf(keys []backupfile.Key) (names []string) {
@@ -105,25 +112,29 @@ func (c Config) ReplaceKeys(ctx context.Context, resources string, restart func(
 }
 
 func (c Config) takeKeys(ctx context.Context, resources string, restart func() error, replace bool) error {
-	b, err := c.open(ctx)
+	if err := c.checkOverrides(); err != nil {
+		return err
+	}
+	r := c.begin()
+	defer r.client.Close()
+	b, err := r.open(ctx)
 	if err != nil {
 		return err
 	}
+	r.backup, b = *b, &r.backup
 	defer b.Close()
 	saved, err := b.Encryption()
 	if err != nil {
 		return err
 	}
-	usable := len(saved.Keys()) > 0
-	if !usable && replace {
-		// A backup from before encryption was on needs none.
-		contents, err := b.Check(ctx, nil)
-		if err != nil {
-			return err
-		}
-		usable = len(contents.EncryptionKeys) == 0
+	// The keys of a damaged snapshot may be needed for other data, and then its manifest tells the cluster.
+	if r.contents, err = b.Check(ctx, nil); err != nil && (replace || ctx.Err() != nil) {
+		return err
+	} else if err != nil {
+		fmt.Fprintf(c.Out, "WARNING: only a manifest can show that these are this cluster's keys: %v.\n", err)
 	}
-	if !usable {
+	// A backup from before encryption was on needs none.
+	if len(saved.Keys()) == 0 && (!replace || len(r.contents.EncryptionKeys) > 0) {
 		return fmt.Errorf("the backup %s has no encryption keys: they are in its static_kuberesources_*.tar.gz, if the cluster encrypted", b.Name())
 	}
 	own, file, err := hostEncryption(resources)
@@ -132,6 +143,9 @@ func (c Config) takeKeys(ctx context.Context, resources string, restart func() e
 	}
 	if file == "" {
 		return fmt.Errorf("there is no kube-apiserver in %s: run this on a control-plane host, as root", resources)
+	}
+	if err := r.approveKeys(ctx, replace); err != nil {
+		return fmt.Errorf("nothing was changed: %w", err)
 	}
 	if err := files.Make(resources, filepath.Dir(file)); err != nil {
 		return err
@@ -157,4 +171,20 @@ func (c Config) takeKeys(ctx context.Context, resources string, restart func() e
 	}
 	fmt.Fprintf(c.Out, "%s now has the keys of %s, and the API server on this host restarts.\n", file, b.Name())
 	return nil
+}
+
+// approveKeys refuses the keys of another cluster, and asks before the present ones are replaced.
+func (r *restoring) approveKeys(ctx context.Context, replace bool) error {
+	// The deprecated AddKeys knows no host.
+	if r.HostFolder != "" {
+		if err := r.readState(ctx); err != nil {
+			return err
+		}
+		r.checkCluster(r.identity(ctx))
+	}
+	if err := refusal(r.refused); err != nil || !replace || r.Confirm == nil {
+		return err
+	}
+	fmt.Fprintf(r.Out, "The API server on this host restarts with only the keys of %s. It may not work until you restore.\n", r.backup.Name())
+	return r.Confirm(ctx)
 }

@@ -42,6 +42,9 @@ var hostKey = regexp.MustCompile(`^/(?:kubernetes\.io|registry)/(minions|machine
 // followHosts finds the control-plane Nodes and Machines that were created or deleted since the backup (rule R17.8). A
 // restore brings back no host and destroys none, so with the backup's objects the cluster could not grow back.
 func (r *restoring) followHosts(ctx context.Context) error {
+	if r.own {
+		return nil
+	}
 	var then []string
 	for _, m := range r.contents.Members {
 		then = append(then, hostsOf(m.PeerURLs)...)
@@ -55,6 +58,7 @@ func (r *restoring) followHosts(ctx context.Context) error {
 		return nil
 	}
 	var present controlPlane
+	var changes map[string]hostObject
 	err := r.readPresent(ctx, func(path string) (err error) {
 		present, err = readControlPlane(ctx, path, r.Node)
 		return err
@@ -62,16 +66,17 @@ func (r *restoring) followHosts(ctx context.Context) error {
 	if err == nil {
 		var restored controlPlane
 		if restored, err = readControlPlane(ctx, r.backup.Database, r.Node); err == nil {
-			r.hostChanges, err = hostChanges(restored, present, r.Node)
+			changes, err = hostChanges(restored, present, r.Node)
 		}
 	}
-	if err != nil && len(newcomers) > 0 {
+	if err != nil && len(newcomers) > 0 && r.predecessor == nil {
 		fmt.Fprintf(r.Out, "WARNING: no member had address %s when this backup was made, and its Node and Machine cannot be kept: %v. "+
 			"If that host was created later, you must replace it. A newer backup, or a restore on another host, avoids that.\n",
 			strings.Join(newcomers, ", "), err)
 	}
-	for _, key := range slices.Sorted(maps.Keys(r.hostChanges)) {
-		if o := r.hostChanges[key]; len(o.value) > 0 {
+	maps.Copy(r.hostChanges, changes)
+	for _, key := range slices.Sorted(maps.Keys(changes)) {
+		if o := changes[key]; len(o.value) > 0 {
 			fmt.Fprintf(r.Out, "%s %s was created after the backup, and is kept.\n", o.kind, o.name)
 		} else {
 			fmt.Fprintf(r.Out, "%s %s was deleted after the backup, and is not restored.\n", o.kind, o.name)

@@ -5,9 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
@@ -27,9 +29,9 @@ func (r *restoring) situation(ctx context.Context) (s decide.Situation, list *et
 	if s.Free, err = files.Free(r.DataDirectory); err != nil {
 		return s, nil, err
 	}
-	s.Need, s.Own, s.OneMember, s.Force = r.need, r.own, r.OneMember, r.Force
+	s.Need, s.Own, s.OneMember, s.Force = r.need, r.own, r.OneMember, r.overrides(reason.LaterDataElsewhere)
 	if r.first.MaxRevision > 0 {
-		s.Ceiling, s.Rotated = r.first.MaxRevision-margin/2, r.readSecrets() != r.secrets
+		s.Ceiling, s.Rotated = r.highest+margin/2, r.readSecrets() != r.secrets
 	}
 	list = r.list(ctx)
 	s.Recorded = r.last.MaxRevision
@@ -102,14 +104,18 @@ func (r *restoring) ask(ctx context.Context) error {
 			fmt.Fprintf(r.Out, "WARNING: --lost %s has no effect: this host knows no other member with that name or address.\n", name)
 		}
 	}
-	d := decide.Decide(s)
-	if d.Step == decide.Refuse {
-		return refusal(d.Why)
+	r.found = s
+	r.refuse(decide.Refusals(s)...)
+	if r.isLoneArbiter() {
+		r.refuse(reason.Finding{Reason: reason.OnlyArbiterLeft})
 	}
 	r.newest, r.silent = decide.Newest(s)
 	r.newest = max(r.newest, r.recordedByFormer(ctx))
 	if s.Revision == 0 {
 		r.silent = append(r.silent, r.Node)
+	}
+	if len(r.refused) > 0 {
+		return nil
 	}
 	for _, f := range decide.Ahead(s) {
 		fmt.Fprintf(r.Out, "WARNING: %s. Those changes will be lost.\n", f.Message())
@@ -121,6 +127,12 @@ func (r *restoring) ask(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// isLoneArbiter reports whether no host that can run an API server is known to be left.
+func (r *restoring) isLoneArbiter() bool {
+	return slices.Contains(r.cluster.Arbiters, r.Node) && !r.found.Quorum.Holds() &&
+		!slices.ContainsFunc(r.found.Others, func(h decide.Host) bool { return h.Answers || h.Runs != facts.Unknown })
 }
 
 // noteLatest remembers, for an undo, which other host has the latest data.

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
@@ -24,7 +25,7 @@ import (
 func (r *restoring) saveOwn(ctx context.Context) error {
 	if _, err := os.Stat(start.DatabaseIn(r.DataDirectory)); err != nil {
 		// The refusal names a host that has data.
-		return errors.Join(fmt.Errorf("find the data of this host: %w", err), r.ask(ctx))
+		return errors.Join(fmt.Errorf("find the data of this host: %w", err), runSteps(ctx, r.ask, r.compareSources))
 	}
 	r.source = "the data of " + r.Node
 	// Without quorum, etcd writes no more than who wants to lead. compare finds out if it had quorum after all.
@@ -83,22 +84,16 @@ func isRepeat(first, second start.Archive) bool {
 
 // checkUndo refuses data that the API server could not decrypt, or that lacks writes which another host had.
 func (r *restoring) checkUndo(context.Context) error {
-	if len(r.contents.EncryptionKeys) > 0 && !r.Force {
-		missing, _, err := missingKeys(r.contents.EncryptionKeys, &r.backup, r.resources())
-		if err != nil {
-			return fmt.Errorf("check the encryption keys (--force skips that): %w", err)
-		}
-		if len(missing) > 0 {
-			return fmt.Errorf("the API server on this host lacks encryption key %s of that data: run restore-encryption-keys.sh on "+
-				"each control-plane host with the last backup from before the restore, or add --force", strings.Join(missing, ", "))
-		}
+	if missing, _ := r.missingKeys(); len(missing) > 0 {
+		r.refuse(reason.Finding{
+			Reason: reason.EncryptionKeyInBackup, Subject: strings.Join(missing, ", "),
+			Remedy: "run restore-encryption-keys.sh on each control-plane host with the last backup from before the restore",
+		})
 	}
-	if r.undone.Revision <= r.contents.Revision {
-		return nil
+	if r.undone.Revision > r.contents.Revision {
+		r.refuse(reason.Finding{Reason: reason.LaterDataElsewhere, Subject: r.undone.Host, Have: int(r.undone.Revision), Need: int(r.contents.Revision)})
 	}
-	return r.refuseUnlessForced([]reason.Finding{
-		{Reason: reason.LaterDataElsewhere, Subject: r.undone.Host, Have: int(r.undone.Revision), Need: int(r.contents.Revision)},
-	})
+	return nil
 }
 
 var errUnreadable = errors.New("etcd cannot read the data")
@@ -106,9 +101,8 @@ var errUnreadable = errors.New("etcd cannot read the data")
 // save turns a member directory into a backup, in a directory that only root can enter. etcd takes a copy for a cluster
 // of one: the data itself keeps the id of the old cluster, in which the others could go on.
 func (r *restoring) save(ctx context.Context, member string) error {
-	if start.Outvoted(member) && !r.Force {
-		return fmt.Errorf("%s differs from the data of a majority of the voters: run disable-etcd.sh here and the command "+
-			"on another host, or restore a backup; --force would copy the damage to every member", member)
+	if r.member = member; start.Outvoted(member) {
+		r.refuse(reason.Finding{Reason: reason.DataOutvoted, Subject: member})
 	}
 	size, err := start.SizeOf(member)
 	if err != nil {
@@ -118,6 +112,11 @@ func (r *restoring) save(ctx context.Context, member string) error {
 	r.need = 2*size + logs
 	if err := r.ask(ctx); err != nil {
 		return err
+	}
+	// The copy takes long. After a refusal, it is made only if it can show another one.
+	mayBeBehind := len(r.withoutData)+len(decide.Later(decide.Source{Revision: r.found.Revision}, r.sources)) > 0
+	if len(r.refused) > 0 && (r.found.Free < r.need || r.own && (r.found.Quorum.Holds() || !mayBeBehind)) {
+		return errRefused
 	}
 	fmt.Fprintf(r.Out, "Copying %s...\n", member)
 	r.Backup = filepath.Join(r.DataDirectory, ownData)

@@ -1,8 +1,10 @@
 package restore
 
 import (
+	"os"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 )
@@ -28,5 +30,20 @@ func TestNoUpperBoundIsPromisedIfAHostDidNotAnswer(t *testing.T) {
 	r.printLoss()
 	if got := said.String(); strings.Contains(got, "At most") || !strings.Contains(got, "later ones that only a or b had") {
 		t.Errorf("the plan says %q", got)
+	}
+}
+
+func TestDataAboveTheQuotaIsReported(t *testing.T) {
+	root := t.TempDir()
+	manifest := []byte("env:\n- name: ETCD_QUOTA_BACKEND_BYTES\n  value: \"8589934592\"\n")
+	if err := os.CopyFS(root, fstest.MapFS{"manifests/etcd-pod.yaml": {Data: manifest}}); err != nil {
+		t.Fatal(err)
+	}
+	for size, warns := range map[int64]bool{7 << 30: false, 9 << 30: true} {
+		var said strings.Builder
+		r := restoring{Config: Config{Out: &said, HostFolder: root + "/resources/host"}, size: size}
+		if r.warnOfQuota(t.Context()); strings.Contains(said.String(), "is 8192 MiB") != warns {
+			t.Errorf("for %d bytes: %q", size, &said)
+		}
 	}
 }

@@ -11,15 +11,14 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
+	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/try"
 )
 
 const (
-	// margin is how much revisions rise above the highest one that this host has heard of. Another member may have served later
-	// ones: as many as come in eleven days at a thousand writes a second.
-	margin = 1_000_000_000
+	margin = decide.Margin
 	// patience is how long etcd may take for a large database.
 	patience = 30 * time.Minute
 	// maxLearners is as in the pod. etcd refuses data that have more learners.
@@ -28,14 +27,16 @@ const (
 
 // prepare restores the backup beside the data, and sees that etcd serves it.
 func (r *restoring) prepare(ctx context.Context) error {
-	if err := r.keepKeys(ctx); err != nil {
-		return err
-	}
 	r.printLoss()
+	r.warnOfQuota(ctx)
 	r.printUndone(ctx)
 	fmt.Fprintln(r.Out, "Restoring it beside the current data; nothing is stopped yet...")
 	work := filepath.Join(r.DataDirectory, unfinished)
-	highest := max(r.contents.Revision, r.newest, int64(r.last.MaxRaftIndex)) + margin
+	r.highest = max(r.highest, r.contents.Revision, r.newest, int64(r.last.MaxRaftIndex))
+	if p := r.predecessor; p != nil {
+		r.highest, r.clusters = max(r.highest, p.MaxRevision), append(r.clusters, p.Clusters...)
+	}
+	highest := decide.FirstRevision(decide.History{Highest: r.highest, Complete: r.found.Quorum.Holds(), Blank: r.empty, Now: r.Now()})
 	peer := start.URL(r.address, start.PeerPort)
 	err := r.unpack(ctx, r.backup.Database, work, r.Out,
 		"--name="+r.Node, "--initial-cluster="+r.Node+"="+peer, "--initial-advertise-peer-urls="+peer,
@@ -63,7 +64,7 @@ func (r *restoring) prepare(ctx context.Context) error {
 
 // try lets etcd serve the restored data on ports of its own, and notes whose place this cluster takes.
 func (r *restoring) try(ctx context.Context, work string) error {
-	known := r.lineage(ctx)
+	known := append(r.lineage(ctx), r.clusters...)
 	if r.backup.Manifest != nil {
 		known = append(known, r.backup.Manifest.Cluster)
 	}

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -43,7 +44,8 @@ const (
 type Config struct {
 	// Backup is its directory, a file or an off-site copy. If it is empty, the data of this host are restored, as far as it has them.
 	Backup string
-	// At, if set, is the moment to restore, from the backups and the journal in Backup.
+	// At, if set, is the moment to restore, from the backups and the journal in Backup. Without Backup, those of
+	// this host are taken, or for the latest moment whichever source has it.
 	At journal.Target
 	// Fetch has the private key of an encrypted backup, and the settings for an off-site copy.
 	Fetch offsite.Options
@@ -57,6 +59,10 @@ type Config struct {
 	DryRun bool
 	// Force restores a backup that does not fit the host (rule R17.6), or this host's data although another has later data.
 	Force bool
+	// Override names the Reasons of single refusals that Force would all override.
+	Override []string
+	// Flags are the values of the command's flags, by name. A dry run repeats them in the command that it prints.
+	Flags map[string]string
 	// OneMember: the administrator expects the other members to keep their data.
 	OneMember bool
 	// Confirm, if set, is called after the plan was printed. An error ends the restore before anything has changed.
@@ -79,6 +85,23 @@ type restoring struct {
 	client   *etcdclient.Client
 	backup   backupfile.Backup
 	contents backup.Contents
+	survey
+	// chooses: the administrator wants the latest data, wherever it is.
+	chooses bool
+	// refused is what speaks against the restore so far.
+	refused []reason.Finding
+	// found is the situation before the copy, and withoutData are the addresses of hosts that answer with no revision.
+	found       decide.Situation
+	withoutData []string
+	// predecessor is set on the first host of a rebuild.
+	predecessor *backupfile.Predecessor
+	// member is the directory that was copied in place of a backup.
+	member string
+	// bundles are the backup's ConfigMaps with CAs, by key, and configMaps is the prefix of those keys.
+	bundles    map[string]string
+	configMaps string
+	// hostCAs are this host's CA bundles; nil unless the restored data must record them.
+	hostCAs map[string]cas
 	// backupCAs are the backup's CA bundles, by their file names.
 	backupCAs map[string]cas
 	// address is this host's, cluster what it remembers of the members, and data whose data it has.
@@ -117,6 +140,9 @@ type restoring struct {
 
 // Run restores a backup. It may be ended at any moment and called again.
 func Run(ctx context.Context, c Config) error {
+	if err := c.checkOverrides(); err != nil {
+		return err
+	}
 	// Published procedures delete the directory first.
 	if err := os.MkdirAll(c.DataDirectory, 0o700); err != nil {
 		return err
@@ -126,7 +152,7 @@ func Run(ctx context.Context, c Config) error {
 		return fmt.Errorf("wait for another restore: %w", err)
 	}
 	defer lock.Close()
-	r := &restoring{Config: c, own: c.Backup == "" && !c.Undo, client: etcdclient.New(etcdclient.Config{TLS: c.TLS})}
+	r := c.begin()
 	defer r.client.Close()
 	defer r.backup.Close()
 	work := filepath.Join(c.DataDirectory, unfinished)
@@ -151,6 +177,7 @@ func Run(ctx context.Context, c Config) error {
 		if phase == decide.Confirm && c.DryRun {
 			fmt.Fprintf(c.Out, "Nothing was changed. Without --dry-run, the command does all of the above again, in about %s. Then:\n", roundUp(c.Now().Sub(began)))
 			r.printPlan()
+			r.printCommand()
 			return nil
 		}
 		claimed = claimed || phase == decide.Recheck
@@ -171,22 +198,26 @@ func Run(ctx context.Context, c Config) error {
 	if err := r.wait(ctx); err != nil {
 		return err
 	}
-	if len(c.Lost) > 0 {
+	r.warnOfQuota(ctx)
+	if len(c.Lost) > 0 && r.predecessor == nil {
 		fmt.Fprintf(c.Out, "You can switch %s on again, as long as this host stays on and reachable until the members have rejoined.\n", strings.Join(c.Lost, ", "))
 		fmt.Fprintln(c.Out, "If a host is gone for good, run `oc etcd replace NODE`.")
 	}
 	return nil
 }
 
-// copy checks everything, and restores the data beside the present data.
-func (r *restoring) copy(ctx context.Context) error {
-	steps := []func(context.Context) error{r.readHost, r.readBackup, r.check, r.ask, r.followHosts, r.prepare}
-	switch {
-	case r.Undo:
-		steps = []func(context.Context) error{r.readHost, r.saveArchive, r.readBackup, r.checkUndo, r.followHosts, r.prepare}
-	case r.own:
-		steps = []func(context.Context) error{r.readHost, r.saveOwn, r.readBackup, r.prepare}
+func (c Config) begin() *restoring {
+	r := &restoring{Config: c, chooses: c.Backup == "" && c.At.Latest, client: etcdclient.New(etcdclient.Config{TLS: c.TLS})}
+	if c.Backup == "" && c.At != (journal.Target{}) {
+		r.Backup = c.hourlyBackups()
 	}
+	r.own, r.hostChanges = r.Backup == "" && !c.Undo, map[string]hostObject{}
+	return r
+}
+
+type step = func(context.Context) error
+
+func runSteps(ctx context.Context, steps ...step) error {
 	for _, step := range steps {
 		err := ctx.Err()
 		if err == nil {
@@ -195,6 +226,33 @@ func (r *restoring) copy(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// errRefused ends the checks early. The refusals say why.
+var errRefused = errors.New("the restore is refused")
+
+// copy checks everything, and restores the data beside the present data.
+func (r *restoring) copy(ctx context.Context) error {
+	read := []step{r.readBackup, r.check, r.ask}
+	switch {
+	case r.Undo:
+		read = []step{r.saveArchive, r.readBackup, r.checkUndo}
+	case r.own:
+		read = []step{r.saveOwn, r.readBackup}
+	case r.chooses:
+		read = []step{r.readLatest}
+	}
+	err := runSteps(ctx, slices.Concat([]step{r.readHost, r.findSources}, read, []step{r.compareSources, r.keepKeys, r.compareCAs})...)
+	if errors.Is(err, errRefused) {
+		err = nil
+	}
+	if err := errors.Join(err, refusal(r.refused)); err != nil {
+		return err
+	}
+	if err := runSteps(ctx, r.followHosts, r.prepare); err != nil {
+		return err
 	}
 	// Its room is etcd's from now on.
 	_ = os.RemoveAll(filepath.Join(r.DataDirectory, ownData))
@@ -252,11 +310,17 @@ func (r *restoring) readBackup(ctx context.Context) error {
 	}
 	r.source = cmp.Or(r.source, r.Origin, b.Snapshot)
 	fmt.Fprintf(r.Out, "Reading %s...\n", filepath.Join(b.Directory, b.Name()))
-	switch r.contents, err = r.backup.Check(ctx, nil); {
-	case errors.Is(err, backupfile.ErrArchive) && r.Force:
-		fmt.Fprintf(r.Out, "WARNING: %v.\n", err)
+	if err := files.ReadJSON(filepath.Join(b.Directory, backupfile.PredecessorFile), &r.predecessor); err != nil {
+		return fmt.Errorf("%w; copy the directory again", err)
+	}
+	r.bundles = map[string]string{}
+	verdict := "It is intact, and"
+	switch r.contents, err = r.backup.Check(ctx, r.noteBundle); {
 	case errors.Is(err, backupfile.ErrArchive):
-		return fmt.Errorf("%w; the snapshot is intact, and --force restores it without the archive's keys and CAs", err)
+		r.refuse(reason.Finding{Reason: reason.BackupArchiveDamaged, Other: err.Error()})
+		if !r.overrides(reason.BackupArchiveDamaged) {
+			verdict = "Its snapshot"
+		}
 	case err != nil:
 		return err
 	}
@@ -266,7 +330,7 @@ func (r *restoring) readBackup(ctx context.Context) error {
 	}
 	// A copy, and as much again for etcd to go on with.
 	r.size, r.need = info.Size(), 2*info.Size()+logs
-	fmt.Fprintf(r.Out, "It is intact, and has %d keys at revision %d", r.contents.Keys, r.contents.Revision)
+	fmt.Fprintf(r.Out, "%s has %d keys at revision %d", verdict, r.contents.Keys, r.contents.Revision)
 	if r.contents.OpenShift != "" {
 		fmt.Fprintf(r.Out, ", of OpenShift %s", r.contents.OpenShift)
 	}
@@ -284,6 +348,11 @@ func (r *restoring) readHost(ctx context.Context) (err error) {
 	if err := start.CheckMount(r.DataDirectory, r.HostFolder); err != nil {
 		return err
 	}
+	return r.readState(ctx)
+}
+
+// readState reads what the host remembers of its cluster.
+func (r *restoring) readState(ctx context.Context) (err error) {
 	if err := files.ReadJSON(filepath.Join(r.HostFolder, start.ClusterFile), &r.cluster); err != nil {
 		return err
 	}
@@ -395,7 +464,13 @@ func (r *restoring) wait(ctx context.Context) error {
 	for {
 		header, status, err := r.client.Status(ctx, r.Endpoint)
 		if err == nil && strconv.FormatUint(header.ClusterID, 16) == r.next.Cluster.ID && status.Leader != 0 {
-			fmt.Fprintln(r.Out, "Done: etcd serves the restored data. The operator re-adds the other members by itself, within about ten minutes.")
+			next := " The operator re-adds the other members by itself, within about ten minutes."
+			if r.predecessor != nil {
+				next = ""
+			} else if r.isLoneArbiter() {
+				next = " There is no API server until a master returns."
+			}
+			fmt.Fprintln(r.Out, "Done: etcd serves the restored data."+next)
 			return nil
 		}
 		select {
@@ -406,13 +481,4 @@ func (r *restoring) wait(ctx context.Context) error {
 				"To abandon this restore, run disable-etcd.sh here")
 		}
 	}
-}
-
-// refusal is an error that lists all findings, with what to do about each.
-func refusal(why []reason.Finding) error {
-	var lines []string
-	for _, f := range why {
-		lines = append(lines, fmt.Sprintf("%s: %s", f.Message(), f.Unblock()))
-	}
-	return errors.New(strings.Join(lines, "\n"))
 }

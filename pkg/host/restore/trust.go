@@ -18,6 +18,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/internal/database"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restoredcas"
 )
@@ -63,20 +65,23 @@ func (c cas) String() string {
 	return text.String()
 }
 
-// recordCAs compares the CAs of the restored data, which the endpoint serves, with those of this host. If they differ,
-// it records the host's in the restored data, where the operator finds them (R14.9).
-func (r *restoring) recordCAs(ctx context.Context, endpoint string) error {
-	configMaps, err := r.readBackupCAs(ctx, endpoint)
-	if err != nil || configMaps == "" {
-		return err
+// noteBundle keeps the ConfigMaps with CAs while the backup is read.
+func (r *restoring) noteBundle(change database.Change) error {
+	_, name, _ := bytes.Cut(change.Key, []byte("/configmaps/"+restoredcas.Namespace+"/"))
+	if string(name) == restoredcas.Name || bytes.HasSuffix(name, []byte("-ca-bundle")) {
+		r.bundles[string(change.Key)] = string(change.Value)
+	}
+	return nil
+}
+
+// compareCAs compares the CAs of the backup with those of this host, and sets hostCAs if they differ.
+func (r *restoring) compareCAs(context.Context) error {
+	if r.configMaps = r.readBackupCAs(); r.configMaps == "" {
+		return nil
 	}
 	host := map[string]cas{}
 	// A backup that was made while an earlier restore was healing has that restore's record.
-	earlier, err := r.client.ReadKey(ctx, endpoint, path.Join(configMaps, restoredcas.Namespace, restoredcas.Name))
-	if err != nil {
-		return err
-	}
-	differs := earlier != ""
+	differs := r.bundles[path.Join(r.configMaps, restoredcas.Namespace, restoredcas.Name)] != ""
 	for _, key := range bundleKeys {
 		text, err := os.ReadFile(filepath.Join(r.resources(), "etcd-certs", bundlesDirectory, key))
 		if errors.Is(err, fs.ErrNotExist) && key == restoredcas.ServerKey {
@@ -88,11 +93,18 @@ func (r *restoring) recordCAs(ctx context.Context, endpoint string) error {
 		host[key] = parseCAs(text)
 		differs = differs || !host[key].equal(r.backupCAs[key])
 	}
-	if !differs {
-		return nil
+	if differs {
+		r.hostCAs = host
+		r.checkCAs(host[restoredcas.ServerKey])
 	}
-	if err := r.checkCAs(host[restoredcas.ServerKey]); err != nil {
-		return err
+	return nil
+}
+
+// recordCAs records hostCAs in the restored data, which the endpoint serves. The operator finds them there (R14.9).
+func (r *restoring) recordCAs(ctx context.Context, endpoint string) error {
+	host, configMaps := r.hostCAs, r.configMaps
+	if host == nil {
+		return nil
 	}
 	servers := host[restoredcas.ServerKey]
 	if err := r.extendClientBundles(ctx, endpoint, configMaps, servers); err != nil {
@@ -144,23 +156,20 @@ func configMap(namespace, name string, data map[string]string, now time.Time) []
 }
 
 // readBackupCAs fills backupCAs, and returns the prefix of the keys of ConfigMaps; empty if there is no bundle.
-func (r *restoring) readBackupCAs(ctx context.Context, endpoint string) (configMaps string, err error) {
+func (r *restoring) readBackupCAs() (configMaps string) {
 	for _, prefix := range storagePrefixes {
 		configMaps = prefix + "/configmaps"
 		r.backupCAs = map[string]cas{}
 		found := false
 		for key, name := range map[string]string{restoredcas.ServerKey: "etcd-ca-bundle", restoredcas.MetricsKey: "etcd-metrics-ca-bundle"} {
-			stored, err := r.client.ReadKey(ctx, endpoint, path.Join(configMaps, restoredcas.Namespace, name))
-			if err != nil {
-				return "", err
-			}
+			stored := r.bundles[path.Join(configMaps, restoredcas.Namespace, name)]
 			found, r.backupCAs[key] = found || stored != "", parseCAs([]byte(stored))
 		}
 		if !found {
 			continue
 		}
 		if len(r.backupCAs[restoredcas.ServerKey]) > 0 || r.own || r.Undo {
-			return configMaps, nil
+			return configMaps
 		}
 		// They are encrypted. The archive has the bundles that etcd ran with.
 		for _, key := range bundleKeys {
@@ -170,35 +179,26 @@ func (r *restoring) readBackupCAs(ctx context.Context, endpoint string) (configM
 			}
 			r.backupCAs[key] = parseCAs(text)
 		}
-		return configMaps, nil
+		return configMaps
 	}
-	return "", nil
+	return ""
 }
 
 // checkCAs says what the other CAs mean, and refuses if the operator could not reach etcd after the restore.
-func (r *restoring) checkCAs(host cas) error {
-	backup, problem := r.backupCAs[restoredcas.ServerKey], ""
+func (r *restoring) checkCAs(host cas) {
+	backup := r.backupCAs[restoredcas.ServerKey]
 	switch {
 	case r.own || r.Undo:
 	case len(backup) == 0 && slices.ContainsFunc(host, r.existedAtBackup):
 		fmt.Fprintln(r.Out, "The backup's CAs are unknown, but this host trusts a CA that is older than the backup.")
 	case len(backup) == 0:
-		problem = "the backup's CAs are unknown, since its ConfigMaps are encrypted, and this host may no longer trust them: " +
-			"put its static_kuberesources_*.tar.gz beside the snapshot"
+		r.refuse(reason.Finding{Reason: reason.BackupCAsUnknown})
 	// After `etcd-member wake`, the host still has the expired CA, and the operator finds the signer that replaced it.
 	case !slices.ContainsFunc(backup, func(ca *x509.Certificate) bool { return r.Now().Before(ca.NotAfter) || host.has(ca) }):
-		problem = "all CAs of the backup have expired, so neither the operator nor a restarted API server could reach etcd: " +
-			"restore a newer backup"
+		r.refuse(reason.Finding{Reason: reason.BackupCAsExpired})
 	case !backup.equal(host):
 		fmt.Fprintln(r.Out, "etcd's CA was rotated since the backup. The cluster will trust both CAs, and return to the backup's CA.")
 	}
-	if problem != "" && !r.Force {
-		return errors.New(problem + ", or add --force to restore it anyway")
-	}
-	if problem != "" {
-		fmt.Fprintf(r.Out, "WARNING: %s.\n", problem)
-	}
-	return nil
 }
 
 // existedAtBackup reports whether a CA is older than the backup, which makes it likely that the host trusts the backup's

@@ -15,7 +15,7 @@ const listTimeout, dryRunListTimeout = time.Minute, 30 * time.Minute
 
 // printUndone lists the objects that the restore would change (rule R17.10). A failure does not stop the restore.
 func (r *restoring) printUndone(ctx context.Context) {
-	if r.own {
+	if r.own || r.predecessor != nil && r.empty {
 		return
 	}
 	timeout := listTimeout

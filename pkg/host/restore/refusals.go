@@ -1,0 +1,64 @@
+package restore
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+)
+
+// overridable are the refusals that the administrator may overrule. Those against a split brain and a full disk are not.
+var overridable = []reason.Reason{
+	reason.BackupArchiveDamaged, reason.BackupCAsExpired, reason.BackupCAsUnknown, reason.BackupOfAnotherCluster,
+	reason.BackupOfAnotherRelease, reason.DataOutvoted, reason.EncryptionKeyElsewhere, reason.EncryptionKeyInBackup,
+	reason.EncryptionKeyLost, reason.EncryptionKeyNotKept, reason.EncryptionKeysUnreadable, reason.LaterDataElsewhere,
+	reason.LaterSourceExists, reason.OnlyArbiterLeft,
+}
+
+func (c Config) checkOverrides() error {
+	for _, name := range c.Override {
+		if !slices.Contains(overridable, reason.Reason(name)) {
+			return fmt.Errorf("nothing was changed: --override does not take %q, but any of %s", name, overridable)
+		}
+	}
+	return nil
+}
+
+func (c Config) overrides(why reason.Reason) bool {
+	return slices.Contains(overridable, why) && (c.Force || slices.Contains(c.Override, string(why)))
+}
+
+// refuse notes refusals, and warns of those that are overridden. The checks go on, so that all are reported together.
+func (r *restoring) refuse(why ...reason.Finding) {
+	for _, f := range why {
+		if f.Reason == reason.EncryptionKeyInBackup && r.backup.Replayed {
+			const script = "restore-encryption-keys.sh "
+			f.Remedy = strings.Replace(f.Unblock(), script, fmt.Sprintf("%s--revision %d ", script, r.contents.Revision), 1)
+		}
+		if r.overrides(f.Reason) {
+			fmt.Fprintf(r.Out, "WARNING: %s.\n", f.Message())
+		} else if !slices.Contains(r.refused, f) {
+			r.refused = append(r.refused, f)
+		}
+	}
+}
+
+// refusal is an error that lists all findings, with what to do about each; nil if there are none.
+func refusal(why []reason.Finding) error {
+	if len(why) == 0 {
+		return nil
+	}
+	var lines []string
+	last := ""
+	for _, f := range why {
+		line := fmt.Sprintf("%s: %s", f.Message(), f.Unblock())
+		if slices.Contains(overridable, f.Reason) {
+			line += fmt.Sprintf(" (to go on anyway: --override %s)", f.Reason)
+			last = "\n--force stands for every --override"
+		}
+		lines = append(lines, line)
+	}
+	return errors.New(strings.Join(lines, "\n") + last)
+}
