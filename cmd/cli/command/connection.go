@@ -3,6 +3,7 @@ package command
 import (
 	"errors"
 	"fmt"
+	"os"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -50,6 +51,13 @@ func (v nonEmpty) Set(value string) error {
 	}
 	v.given()
 	return v.Value.Set(value)
+}
+
+// Prefer takes a kubeconfig in place of the environment's, if it exists and no flag was given.
+func (c *Connection) Prefer(kubeconfig string) {
+	if _, err := os.Stat(kubeconfig); c.Given == "" && !errors.Is(err, os.ErrNotExist) {
+		c.kubeconfig = kubeconfig
+	}
 }
 
 // Config loads the kubeconfig and applies the flags.

@@ -11,7 +11,6 @@ import (
 	"io"
 	"maps"
 	"net"
-	"net/url"
 	"os"
 	"path"
 	"path/filepath"
@@ -25,6 +24,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 )
 
 const (
@@ -36,6 +36,10 @@ const (
 var (
 	//go:embed rebuild.sh
 	script []byte
+	//go:embed ignition.sh
+	ignitionScript []byte
+	//go:embed restore.sh
+	restoreScript []byte
 	//go:embed pod.yaml
 	installerPod string
 )
@@ -48,6 +52,45 @@ type record struct {
 	Nodes map[string]types.UID `json:"nodes"`
 	// First are the addresses of all hosts that the directory was ever written for.
 	First []string `json:"first,omitempty"`
+	// UID is that of namespace kube-system.
+	UID      string   `json:"uid,omitempty"`
+	Arbiters []string `json:"arbiters,omitempty"`
+	// Highest, Hosts and Clusters are all that was ever known of earlier clusters, also of rebuilt ones.
+	Highest  int64    `json:"highest,omitempty"`
+	Hosts    []string `json:"hosts,omitempty"`
+	Clusters []string `json:"clusters,omitempty"`
+}
+
+// save replaces the record in one step.
+func (r record) save(directory string) error {
+	if err := write(directory, recordFile+".new", bytes.NewReader(asJSON(r))); err != nil {
+		return err
+	}
+	return os.Rename(filepath.Join(directory, recordFile+".new"), filepath.Join(directory, recordFile))
+}
+
+// nextRecord adds this rebuild to the directory's record.
+func (p *Parts) nextRecord(directory string, first net.IP, now time.Time) (record, error) {
+	r, err := readRecord(directory)
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		return r, fmt.Errorf("read %s in %s, which lists the hosts of earlier attempts: %w; make sure that those are off, "+
+			"and name a new directory", recordFile, directory, err)
+	}
+	if r.UID != "" && r.UID != p.contents.SystemUID {
+		return r, fmt.Errorf("%s was written for another cluster: check the backup, or name a new directory", directory)
+	}
+	if m := p.backup.Manifest; m != nil {
+		p.latestCluster, p.clusters = m.Cluster, append(p.clusters, m.Cluster)
+	}
+	p.addLater(now)
+	r.Highest = max(restore.RebuildRevision(max(r.Highest, p.highest), now), p.contents.Revision+restore.Margin)
+	r.Made, r.Revision, r.UID, r.Arbiters = now.UTC(), p.contents.Revision, p.contents.SystemUID, p.arbiters
+	// A host that was prepared earlier may have been restored, so it counts as an old one.
+	r.Hosts, r.Clusters = sortedSet(r.Hosts, r.First, p.hosts), sortedSet(r.Clusters, p.clusters)
+	r.First, r.Nodes = sortedSet(r.First, []string{first.String()}), maps.Clone(p.nodes)
+	// The arbiter that made the backup is not lost.
+	maps.DeleteFunc(r.Nodes, func(name string, _ types.UID) bool { return p.ofArbiter && slices.Contains(p.arbiters, name) })
+	return r, nil
 }
 
 func readRecord(directory string) (r record, err error) {
@@ -64,7 +107,7 @@ func CheckDirectory(directory string) error {
 	if errors.Is(err, os.ErrNotExist) {
 		return nil
 	}
-	if len(entries) > 0 && !slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == recordFile }) {
+	if len(entries) > 0 && !slices.ContainsFunc(entries, func(e os.DirEntry) bool { return strings.TrimSuffix(e.Name(), ".new") == recordFile }) {
 		return fmt.Errorf("%s has other files: name a new directory", directory)
 	}
 	return err
@@ -91,37 +134,35 @@ func (p *Parts) Write(directory string, addresses []net.IP, now time.Time) (lost
 	if isBelow(p.backup.Directory, directory) || p.Location != "" && isBelow(p.Location, directory) {
 		return nil, fmt.Errorf("the backup is in %s, whose files would be replaced: name another directory", directory)
 	}
-	// A host that was prepared earlier may have been restored, so it counts as an old one. A new directory has no record.
-	earlier, _ := readRecord(directory)
-	hosts := slices.Clone(earlier.First)
-	for _, m := range p.contents.Members {
-		for _, peer := range m.PeerURLs {
-			if u, err := url.Parse(peer); err == nil {
-				hosts = append(hosts, u.Hostname())
-			}
-		}
+	if p.Drill && p.oldOperator {
+		return nil, errors.New("the operator in this backup cannot be kept from uploading: block the drill's way to the bucket, and leave out --drill")
 	}
-	slices.Sort(hosts)
+	next, err := p.nextRecord(directory, addresses[0], now)
+	if err != nil {
+		return nil, err
+	}
 	var endpoints []string
-	for _, host := range slices.Compact(hosts) {
+	for _, host := range next.Hosts {
 		endpoints = append(endpoints, "https://"+net.JoinHostPort(host, "2379"))
 		if !addresses[0].Equal(net.ParseIP(host)) {
 			lost = append(lost, keyspace.Printable(host))
 		}
 	}
-	first := earlier.First
-	if !slices.Contains(first, addresses[0].String()) {
-		first = append(first, addresses[0].String())
-	}
 	archive, err := p.archive(endpoints, addresses, now)
 	if err != nil {
 		return nil, err
 	}
-	name := "rebuild"
+	// The restore adds the margin.
+	name, predecessor := "rebuild", backupfile.Predecessor{MaxRevision: next.Highest - restore.Margin, Clusters: next.Clusters}
+	predecessor.ClusterID, _ = strconv.ParseUint(p.latestCluster, 16, 64)
 	if m := p.backup.Manifest; m != nil {
-		name = m.Time.UTC().Format("2006-01-02_150405")
+		name, predecessor.Time = m.Time.UTC().Format("2006-01-02_150405"), m.Time
 	}
-	files := map[string][]byte{"host/rebuild.sh": script, "host/" + backupfile.ArchiveFile(name): archive}
+	files := map[string][]byte{
+		"host/rebuild.sh": script, "host/" + backupfile.ArchiveFile(name): archive,
+		"host/" + backupfile.PredecessorFile: asJSON(predecessor), "host/address": []byte(addresses[0].String() + "\n"),
+		"ignition.sh": ignitionScript, "restore.sh": restoreScript, "lost": []byte(strings.Join(lost, ",") + "\n"),
+	}
 	for name, content := range p.ignition {
 		files["ignition/"+name] = content
 	}
@@ -129,7 +170,7 @@ func (p *Parts) Write(directory string, addresses []net.IP, now time.Time) (lost
 		files["kubeconfig"] = p.kubeconfig
 	}
 	// The record comes first, so that a directory which is half written is known as ours.
-	err = errors.Join(write(directory, recordFile, bytes.NewReader(asJSON(record{now.UTC(), p.contents.Revision, p.nodes, first}))),
+	err = errors.Join(next.save(directory),
 		os.RemoveAll(filepath.Join(directory, "host")), os.RemoveAll(filepath.Join(directory, "ignition")))
 	if err != nil {
 		return nil, err
@@ -159,7 +200,11 @@ func (p *Parts) archive(endpoints []string, addresses []net.IP, now time.Time) (
 	files[work+"/pod.yaml"] = []byte(strings.NewReplacer("OPERATOR_IMAGE", strconv.Quote(p.image), "REVISION", revision).Replace(installerPod))
 	files[work+"/input/host/cluster/cluster.json"] = asJSON(cluster)
 	files[work+"/input/revision/etcd-pod/pod.yaml"] = p.file("etcd", "configmaps/etcd-pod/pod.yaml")
-	if destination := p.Offsite.Destination(); destination != offsite.Off {
+	destination := p.Offsite.Destination()
+	if p.Drill {
+		destination = offsite.Drill
+	}
+	if destination != offsite.Off {
 		// The restore records it, so that copies stop if the backup's Secret has other recipients (R16.7).
 		files[work+"/input/offsite/"+offsite.RolledBack] = []byte(destination)
 	}

@@ -40,7 +40,9 @@ type refusal struct{ error }
 // finishing is the last step of a rebuild. node is the name of the first host.
 type finishing struct {
 	record
-	node         string
+	node, directory string
+	// recognized: the API is that of the backup's cluster.
+	recognized   bool
 	out          io.Writer
 	core         corev1client.CoreV1Interface
 	coordination coordinationv1client.CoordinationV1Interface
@@ -56,7 +58,7 @@ func Finish(ctx context.Context, config *rest.Config, directory, node string, ou
 		return err
 	}
 	// The others fail for the same configurations.
-	f := &finishing{node: node, out: out, core: core, coordination: coordinationv1client.NewForConfigOrDie(config),
+	f := &finishing{node: node, directory: directory, out: out, core: core, coordination: coordinationv1client.NewForConfigOrDie(config),
 		certificates: certificatesv1client.NewForConfigOrDie(config), dynamic: dynamic.NewForConfigOrDie(config)}
 	if f.record, err = readRecord(directory); err != nil {
 		return fmt.Errorf("name the directory that `oc etcd rebuild` wrote: %w", err)
@@ -86,6 +88,13 @@ func (f *finishing) try(ctx context.Context) error {
 	d := restore.Finish(seen.Rebuild)
 	if len(d.Refusal) > 0 {
 		return refusal{fmt.Errorf("nothing was changed: %w", asError(d.Refusal))}
+	}
+	if seen.revision > f.Highest {
+		// The host's clock may have chosen it, and the next rebuild must go higher (rule R17.2).
+		f.Highest = seen.revision
+		if err := f.save(f.directory); err != nil {
+			fmt.Fprintf(f.out, "WARNING: the cluster's revision is not recorded for another rebuild: %v.\n", err)
+		}
 	}
 	if len(d.Wait) > 0 {
 		return asError(d.Wait)
@@ -124,7 +133,7 @@ func (f *finishing) try(ctx context.Context) error {
 	}
 	// A Node of the same name is Ready in the backup.
 	if err != nil || !slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
-		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue && c.LastHeartbeatTime.After(f.Made)
+		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue && (node.UID != f.Nodes[f.node] || c.LastHeartbeatTime.After(f.Made))
 	}) {
 		return fmt.Errorf("the kubelet of %s has not reported Ready yet", f.node)
 	}
@@ -174,14 +183,21 @@ func (f *finishing) pauseHealthChecks(ctx context.Context) error {
 // redeploy makes the other static pods get a new revision: their operators believe that a host with an old name has
 // the last one. etcd gets one after each restore (rule R17.3).
 func (f *finishing) redeploy(ctx context.Context) error {
-	patch := fmt.Appendf(nil, `{"spec":{"forceRedeploymentReason":"rebuild from revision %d"}}`, f.Revision)
+	patch := fmt.Appendf(nil, `{"spec":{"forceRedeploymentReason":%q}}`, f.redeploymentReason())
 	for _, resource := range []string{"kubeapiservers", "kubecontrollermanagers", "kubeschedulers"} {
-		operators := f.dynamic.Resource(schema.GroupVersionResource{Group: "operator.openshift.io", Version: "v1", Resource: resource})
-		if _, err := operators.Patch(ctx, "cluster", types.MergePatchType, patch, metav1.PatchOptions{}); unlessAbsent(err) != nil {
+		if _, err := f.operators(resource).Patch(ctx, "cluster", types.MergePatchType, patch, metav1.PatchOptions{}); unlessAbsent(err) != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (f *finishing) redeploymentReason() string {
+	return fmt.Sprint("rebuild from revision ", f.Revision)
+}
+
+func (f *finishing) operators(resource string) dynamic.ResourceInterface {
+	return f.dynamic.Resource(schema.GroupVersionResource{Group: "operator.openshift.io", Version: "v1", Resource: resource})
 }
 
 func unlessAbsent(err error) error {

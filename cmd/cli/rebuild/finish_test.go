@@ -7,6 +7,7 @@ import (
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -34,8 +35,8 @@ func TestFinishOnAHostWithAnOldName(t *testing.T) {
 	}
 	const restored = "1000000020"
 	for membersWritten, want := range map[string]string{
-		"9":      "Node b was deleted.\nNode c was deleted.\nCertificate request new of a was approved.\n",
-		restored: "Node b was deleted.\nCertificate request new of a was approved.\n",
+		"9":      "Node a was deleted.\nNode b was deleted.\nNode c was deleted.\nCertificate request new of a was approved.\n",
+		restored: "Node a was deleted.\nNode b was deleted.\nCertificate request new of a was approved.\n",
 	} {
 		answers := map[string]string{
 			"a": `{"metadata":{"uid":"a"},"status":{"conditions":[{"type":"Ready","status":"True","lastHeartbeatTime":"2026-01-01T00:00:00Z"}]}}`,
@@ -44,6 +45,7 @@ func TestFinishOnAHostWithAnOldName(t *testing.T) {
 			"leases":                     `{"metadata":{"resourceVersion":"` + restored + `"},"items":[{"metadata":{"name":"b","resourceVersion":"10"}}]}`,
 			"certificatesigningrequests": `{"items":[` + request("old", "10") + `,` + request("new", restored) + `]}`,
 			"etcd-members":               `{"metadata":{"resourceVersion":"` + membersWritten + `"},"data":{"1":"{\"name\":\"c\"}"}}`,
+			"kube-system":                `{"metadata":{"uid":"ours"}}`,
 			"approval":                   `{}`,
 		}
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -56,7 +58,7 @@ func TestFinishOnAHostWithAnOldName(t *testing.T) {
 		}))
 		defer server.Close()
 		directory := t.TempDir()
-		text := asJSON(record{Revision: 10, Nodes: map[string]types.UID{"a": "a", "b": "b", "c": "c", "d": "d"}})
+		text := asJSON(record{UID: "ours", Revision: 10, Nodes: map[string]types.UID{"a": "a", "b": "b", "c": "c", "d": "d"}})
 		if err := os.WriteFile(filepath.Join(directory, recordFile), text, 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -65,6 +67,16 @@ func TestFinishOnAHostWithAnOldName(t *testing.T) {
 		var out strings.Builder
 		if err := Finish(ctx, &rest.Config{Host: server.URL}, directory, "a", &out); err != nil || out.String() != want {
 			t.Errorf("with members of revision %s: got %q, %v", membersWritten, out.String(), err)
+		}
+		if r, err := readRecord(directory); fmt.Sprint(r.Highest) != restored {
+			t.Errorf("the next rebuild would not know this revision: %+v, %v", r, err)
+		}
+		for _, other := range []record{{UID: "theirs", Nodes: map[string]types.UID{"b": "b"}}, {Nodes: map[string]types.UID{"a": "theirs"}}} {
+			out.Reset()
+			err := errors.Join(other.save(directory), Finish(ctx, &rest.Config{Host: server.URL}, directory, "a", &out))
+			if err == nil || !strings.Contains(err.Error(), "another cluster") || out.Len() > 0 {
+				t.Errorf("with %+v: got %q, %v", other, out.String(), err)
+			}
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package rebuild
 
 import (
+	"net/url"
 	"path/filepath"
 	"strings"
 
@@ -78,5 +79,21 @@ func kubeletConfig(server string, token map[string][]byte) []byte {
 		AuthInfos: []clientcmd.NamedAuthInfo{{Name: name, AuthInfo: clientcmd.AuthInfo{Token: string(token["token"])}}},
 		Contexts:  []clientcmd.NamedContext{{Name: name, Context: clientcmd.Context{Cluster: name, AuthInfo: name}}},
 	})
+	return text
+}
+
+// withServerName makes a kubeconfig ask for the certificate of api-int. It trusts only the cluster's own CAs, and the
+// name api may have a custom certificate. What cannot be parsed stays as it is, and --finish reports it.
+func withServerName(kubeconfig []byte, internalURI string) []byte {
+	var config clientcmd.Config
+	internal, err := url.Parse(internalURI)
+	if err != nil || internal.Hostname() == "" || yaml.Unmarshal(kubeconfig, &config) != nil || len(config.Clusters) == 0 {
+		return kubeconfig
+	}
+	for i := range config.Clusters {
+		config.Clusters[i].Cluster.TLSServerName = internal.Hostname()
+	}
+	// What was decoded can be encoded.
+	text, _ := yaml.Marshal(config)
 	return text
 }

@@ -14,20 +14,18 @@ import (
 	certificatesv1 "k8s.io/api/certificates/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
-const (
-	// restoreBump is what a restore adds to the revision at least (rule R17.2).
-	restoreBump  = 1_000_000_000
-	bootstrapper = "system:serviceaccount:" + machineConfigNamespace + ":node-bootstrapper"
-)
+const bootstrapper = "system:serviceaccount:" + machineConfigNamespace + ":node-bootstrapper"
 
 // observed has the facts for restore.Finish, and the objects that they are from, by name.
 type observed struct {
 	restore.Rebuild
+	revision int64
 	nodes    map[string]*corev1.Node
 	requests map[string]*certificatesv1.CertificateSigningRequest
 }
@@ -44,15 +42,25 @@ func (f *finishing) observe(ctx context.Context) (o observed, err error) {
 			o.Old, o.nodes[name] = append(o.Old, name), node
 		}
 	}
+	// The load balancer may change its target between two rounds.
+	if !f.recognized || f.UID != "" {
+		if f.recognized, err = f.recognize(ctx, o.Old); err != nil {
+			return o, err
+		}
+	}
+	if o.Foreign, o.Arbiters = !f.recognized, f.Arbiters; o.Foreign {
+		return o, nil
+	}
 	leases, err := f.coordination.Leases(corev1.NamespaceNodeLease).List(ctx, metav1.ListOptions{})
 	if err != nil {
 		return o, err
 	}
-	if o.Restored = f.sinceBackup(leases.ResourceVersion, restoreBump-1); !o.Restored {
+	o.revision, _ = strconv.ParseInt(leases.ResourceVersion, 10, 64)
+	if o.Restored = o.revision >= f.Revision+restore.Margin; !o.Restored {
 		return o, nil
 	}
 	for _, lease := range leases.Items {
-		if f.sinceBackup(lease.ResourceVersion, 0) {
+		if f.sinceBackup(lease.ResourceVersion) {
 			o.Renewed = append(o.Renewed, lease.Name)
 		}
 	}
@@ -61,7 +69,7 @@ func (f *finishing) observe(ctx context.Context) (o observed, err error) {
 		return o, err
 	}
 	for _, r := range requests.Items {
-		if request, is := forKubelet(r); is && f.sinceBackup(r.ResourceVersion, 0) {
+		if request, is := forKubelet(r); is && f.sinceBackup(r.ResourceVersion) {
 			o.Requests, o.requests[r.Name] = append(o.Requests, request), &r
 		}
 	}
@@ -69,16 +77,34 @@ func (f *finishing) observe(ctx context.Context) (o observed, err error) {
 	return o, err
 }
 
+// recognize reports whether this is the cluster of the backup. The record of an earlier release has no UID. Then one of
+// its Nodes must be there, or the mark of an earlier run, which has deleted them.
+func (f *finishing) recognize(ctx context.Context, old []string) (bool, error) {
+	if f.UID != "" {
+		system, err := f.core.Namespaces().Get(ctx, metav1.NamespaceSystem, metav1.GetOptions{})
+		return err == nil && string(system.UID) == f.UID, err
+	}
+	if len(old) > 0 {
+		return true, nil
+	}
+	resource, err := f.operators("kubeapiservers").Get(ctx, "cluster", metav1.GetOptions{})
+	if err != nil {
+		return false, unlessAbsent(err)
+	}
+	mark, _, _ := unstructured.NestedString(resource.Object, "spec", "forceRedeploymentReason")
+	return mark == f.redeploymentReason(), nil
+}
+
 // sinceBackup reports whether an object was written after the backup.
-func (f *finishing) sinceBackup(resourceVersion string, by int64) bool {
+func (f *finishing) sinceBackup(resourceVersion string) bool {
 	revision, _ := strconv.ParseInt(resourceVersion, 10, 64)
-	return revision > f.Revision+by
+	return revision > f.Revision
 }
 
 // members returns those that the operator has reported since the restore.
 func (f *finishing) members(ctx context.Context) (names []string, err error) {
 	table, err := f.core.ConfigMaps("openshift-etcd").Get(ctx, observe.MembersConfigMap, metav1.GetOptions{})
-	if err != nil || !f.sinceBackup(table.ResourceVersion, 0) {
+	if err != nil || !f.sinceBackup(table.ResourceVersion) {
 		return nil, unlessAbsent(err)
 	}
 	for _, line := range table.Data {

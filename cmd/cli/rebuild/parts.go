@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/internal/database"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/internal/objects"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
@@ -51,6 +52,8 @@ type Parts struct {
 	Offsite offsite.Settings
 	// Location is what the backup was unpacked or replayed from.
 	Location string
+	// Drill keeps the rebuilt cluster from uploading to the bucket.
+	Drill bool
 
 	backup   *backupfile.Backup
 	contents keyspace.Contents
@@ -64,25 +67,52 @@ type Parts struct {
 	ignition   map[string][]byte
 	kubeconfig []byte
 	// nodes are those of the control plane.
-	nodes map[string]types.UID
+	nodes    map[string]types.UID
+	arbiters []string
+	// ofArbiter: the backup has no API server's files. oldOperator: its operator is of release 7cec858d or before.
+	ofArbiter, oldOperator bool
+	// hosts and clusters are the addresses and IDs that the old cluster may have had, and highest its last revision.
+	hosts, clusters []string
+	latestCluster   string
+	highest         int64
+	// addLater completes them. Only Write needs that, and it can take a download.
+	addLater func(now time.Time)
 }
 
 // Read checks a backup as `oc etcd verify` does, and takes the parts on the way.
 func Read(ctx context.Context, b *backupfile.Backup, log io.Writer) (objects.Summary, *Parts, error) {
+	return ReadWith(ctx, b, b, log)
+}
+
+// ReadWith takes the encryption keys, and all static pods but etcd, from a master's backup. An arbiter's has neither.
+func ReadWith(ctx context.Context, b, master *backupfile.Backup, log io.Writer) (objects.Summary, *Parts, error) {
 	scratch, err := b.Scratch()
 	if err != nil {
 		return objects.Summary{}, nil, err
 	}
 	p := &Parts{backup: b, files: map[string][]byte{}, revisions: map[string]string{}, nodes: map[string]types.UID{}}
+	p.addLater = func(now time.Time) { p.findLater(ctx, now) }
 	check := func(ctx context.Context, visit keyspace.Visitor) (_ keyspace.Contents, err error) {
-		p.contents, err = b.Check(ctx, visit)
+		p.contents, err = b.Check(ctx, func(c database.Change) error {
+			p.noteRestore(c)
+			return visit(c)
+		})
 		return p.contents, err
 	}
 	// Check reports a damaged archive, and Verify the keys that are missing.
-	encryption, _ := b.Encryption()
-	p.readArchive()
+	encryption, _ := master.Encryption()
+	p.readArchive(b, func(pod string) bool { return master == b || pod == "etcd" })
+	if p.ofArbiter = p.revisions[apiServer] == ""; master != b {
+		p.readArchive(master, func(pod string) bool { return pod != "etcd" })
+	}
 	found, err := objects.Verify(ctx, objects.Source{Read: check, Scratch: scratch, Keys: encryption.Keys(), Log: log},
 		objects.Taker{Wants: wanted, Take: p.take})
+	if err == nil && master != b {
+		var other keyspace.Contents
+		if other, err = master.Check(ctx, nil); err == nil && other.SystemUID != p.contents.SystemUID {
+			err = fmt.Errorf("%s is of another cluster than %s: name a backup of one of its own masters", master.Name(), b.Name())
+		}
+	}
 	return found, p, err
 }
 
@@ -102,11 +132,11 @@ func (p *Parts) Report(now time.Time) string {
 	return report
 }
 
-func (p *Parts) readArchive() {
+func (p *Parts) readArchive(b *backupfile.Backup, wants func(pod string) bool) {
 	size := 0
-	err := p.backup.EachArchived(func(name string, read func() ([]byte, error)) error {
+	err := b.EachArchived(func(name string, read func() ([]byte, error)) error {
 		found := revisionFile.FindStringSubmatch(name)
-		if found == nil || !filepath.IsLocal(found[3]) {
+		if found == nil || !wants(found[2]) || !filepath.IsLocal(found[3]) {
 			return nil
 		}
 		content, err := read()
@@ -126,15 +156,23 @@ func (p *Parts) readArchive() {
 func (p *Parts) file(pod, name string) []byte { return p.files[path.Join(p.revisions[pod], name)] }
 
 func wanted(k keyspace.Key) bool {
-	_, isCertificate := certificateOf(k)
-	return isCertificate || k == operator || k == etcdResource || k.Type == "nodes" || isSigner(k) || isForIgnition(k)
+	_, ofStaticPod := staticPodOf(k)
+	return ofStaticPod || k == endpointsConfigMap || k == operator || k == etcdResource || k.Type == "nodes" || isSigner(k) || isForIgnition(k)
 }
 
 // certificateOf returns the static pod whose -certs directory may need an object. No backup has that directory. It
 // gets all that has no revision, because which of them a pod mounts is known only to its operator.
 func certificateOf(k keyspace.Key) (pod string, is bool) {
-	pod, is = strings.CutPrefix(k.Namespace, "openshift-")
-	return pod, is && slices.Contains(otherPods, pod) && (k.Type == "secrets" || k.Type == "configmaps") && !revisioned.MatchString(k.Name)
+	pod, is = staticPodOf(k)
+	return pod, is && !revisioned.MatchString(k.Name)
+}
+
+// staticPodOf returns the static pod in whose namespace a Secret or a ConfigMap is.
+func staticPodOf(k keyspace.Key) (pod string, is bool) {
+	if pod, is = strings.CutPrefix(k.Namespace, "openshift-"); is && slices.Contains(otherPods, pod) && (k.Type == "secrets" || k.Type == "configmaps") {
+		return pod, true
+	}
+	return "", false
 }
 
 // snapshot gives the objects that were wanted.
@@ -180,16 +218,20 @@ func (s snapshot) data(k keyspace.Key) map[string][]byte {
 
 func (p *Parts) take(keys []keyspace.Key, get func(keyspace.Key) (*unstructured.Unstructured, error)) {
 	s := snapshot{get}
+	p.takeHosts(s, keys)
 	if len(p.revisions) == 0 {
 		p.Lacks = append(p.Lacks, "the files of the static pods")
 		return
 	}
 	for _, pod := range otherPods {
+		if p.revisions[pod] == "" {
+			p.takeRevision(s, keys, pod)
+		}
 		switch {
 		case p.file(pod, pod+"-pod.yaml") != nil:
 			p.takeCertificates(s, keys, pod)
 		case pod == apiServer:
-			p.Lacks = append(p.Lacks, "the files of an API server (use a master's backup)")
+			p.Lacks = append(p.Lacks, "the files of an API server (use a master's backup, or name one with --keys-from)")
 		default:
 			p.LacksToo = append(p.LacksToo, "the files of "+pod)
 		}
@@ -209,24 +251,14 @@ func (p *Parts) take(keys []keyspace.Key, get func(keyspace.Key) (*unstructured.
 	if p.kubeconfig == nil {
 		p.LacksToo = append(p.LacksToo, "an administrator's kubeconfig")
 	}
+	p.kubeconfig = withServerName(p.kubeconfig, s.text(infrastructure, "status", "apiServerInternalURI"))
 	// The backup's operator runs after the rebuild. One that looks for a split brain always has the condition.
 	conditions, _, _ := unstructured.NestedSlice(s.object(etcdResource), "status", "conditions")
 	if !slices.ContainsFunc(conditions, func(c any) bool {
 		fields, _ := c.(map[string]any)
 		return fields["type"] == "EtcdFormerClusterDegraded"
 	}) {
-		p.LacksToo = append(p.LacksToo, "an operator that notices if the old hosts start again")
-	}
-	for _, k := range keys {
-		if k.Type != "nodes" {
-			continue
-		}
-		node := unstructured.Unstructured{Object: s.object(k)}
-		for _, role := range []string{"master", "control-plane", "arbiter"} {
-			if _, has := node.GetLabels()["node-role.kubernetes.io/"+role]; has {
-				p.nodes[k.Name] = node.GetUID()
-			}
-		}
+		p.oldOperator, p.LacksToo = true, append(p.LacksToo, "an operator that notices if the old hosts start again")
 	}
 }
 

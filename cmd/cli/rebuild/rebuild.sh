@@ -28,24 +28,38 @@ await() {
 # The kubelet ignores a name with a dot.
 start() { cat >"$manifests/.$1" && mv "$manifests/.$1" "$manifests/$1"; }
 
+# A dry run, or an attempt that fails, leaves no key of the cluster on this host.
+clean_up() {
+	rm -rf "$manifests/etcd-rebuild-pod.yaml" "$work"
+	has_data || rm -rf "$manifests/etcd-pod.yaml" "$resources"/{kube-*,etcd-certs,etcd-pod-*,etcd-offsite} /var/lib/etcd/revision.json
+}
+
 ((EUID == 0)) || fail "run this as root"
 snapshots=("$here"/snapshot_*.db) archives=("$here"/static_kuberesources_*.tar.gz)
 [[ -e ${snapshots[0]} && ${#snapshots[@]} == 1 && -e ${archives[0]} && ${#archives[@]} == 1 ]] ||
 	fail "$here must have one snapshot and one archive: delete it, and copy the directory again"
 snapshot=${snapshots[0]##*/}
 began=$(cat "$marker" 2>/dev/null || true)
-if [[ $began != "$snapshot" ]] && has_data || { [[ -z $began ]] && any "$manifests"/{etcd,kube-apiserver}-pod.yaml; }; then
+if [[ $began != "$snapshot" ]] && has_data || { [[ -z $began ]] && any "$manifests/etcd-pod.yaml"; } ||
+	{ ! has_data && any "$manifests/kube-apiserver-pod.yaml"; }; then
 	fail "nothing was changed: this host already belongs to a cluster; use cluster-restore.sh here, or take a new host"
+fi
+address=$(tr -d '[:space:]' <"$here/address")
+addresses=$(hostname -I)
+[[ " $addresses " == *" $address "* ]] ||
+	fail "nothing was changed: this directory is for the host at $address, and this one has ${addresses% }; run it there, or give this address to 'oc etcd rebuild'"
+if grep -Eqs '"name": *"rendered-(worker|arbiter)-' /etc/machine-config-daemon/currentconfig; then
+	fail "nothing was changed: this host does not have a master's configuration; install it with master.ign"
 fi
 
 if ! has_data; then
-	if [[ -n $began && $began != "$snapshot" ]]; then
-		rm -rf "$manifests/etcd-pod.yaml" "$resources"/kube-*
-	fi
+	# The restore outlives a lost connection, so its files must stay until it has exited.
+	trap '' HUP
+	trap 'exit 1' INT TERM
+	trap clean_up EXIT
+	clean_up
 	mkdir -p "$manifests" "${marker%/*}"
 	echo "$snapshot" >"$marker"
-	rm -rf "$work"
-	trap 'rm -rf "$manifests/etcd-rebuild-pod.yaml" "$work"' EXIT
 	tar -C /etc/kubernetes -xzf "${archives[0]}"
 	# A kubelet does not run a pod again that has ended.
 	sed "s/ATTEMPT/$(date +%s)/" "$work/pod.yaml" | start etcd-rebuild-pod.yaml
@@ -53,9 +67,11 @@ if ! has_data; then
 	[[ -e $work/installed ]] || fail "etcd was not installed; if this host has another address, give that to 'oc etcd rebuild': $(cat "$work/log")"
 	rm -rf "$manifests/etcd-rebuild-pod.yaml" "$work"
 	await "start etcd's pod" "$resources/etcd-host/bin/etcdutl"
+	# That is where the restore of an earlier release looks for the revision to go above.
+	mkdir -p /var/lib/etcd
+	cp "$here/predecessor.json" /var/lib/etcd/revision.json
 	/usr/local/bin/cluster-restore.sh "$@" "$here"
 	has_data || exit 0
-	echo "WARNING: unlike after other restores, the old hosts must stay off for good. They do not know this host."
 fi
 
 for pod in "${pods[@]}"; do
@@ -68,5 +84,6 @@ done
 sync
 node=$(cd "$resources/etcd-certs/secrets/etcd-all-certs" && echo etcd-peer-*.crt)
 node=${node#etcd-peer-}
-echo "The API server starts. Point the load balancer at this host, and run this where you ran 'oc etcd rebuild':"
-echo "  oc etcd rebuild --finish ${node%.crt} --kubeconfig DIRECTORY/kubeconfig DIRECTORY"
+echo "WARNING: unlike after other restores, the old masters must stay off for good. They do not know this host."
+echo "The API server starts. Point the addresses of api and api-int at this host, and run this where you ran 'oc etcd rebuild':"
+echo "  oc etcd rebuild --finish ${node%.crt} DIRECTORY"

@@ -247,3 +247,76 @@ func TestTheBackupItselfIsNeverReplaced(t *testing.T) {
 		t.Errorf("with the backup in the directory, Write returns %v", err)
 	}
 }
+
+func TestAnArbitersBackupGetsItsStaticPodsElsewhere(t *testing.T) {
+	c := newCluster(t)
+	master := c.read(t)
+	delete(c.files, apiPodFile)
+	const configMaps = "configmaps/openshift-kube-apiserver/"
+	c.objects[configMaps+"kube-apiserver-pod-9"] = `"data":{"pod.yaml":"old"}`
+	c.objects[configMaps+"kube-apiserver-pod-10"] = `"data":{"pod.yaml":"pod-REVISION static-pod-certs/secrets/serving/"}`
+	c.objects[apiSecrets+"etcd-client-10"] = data(map[string][]byte{"tls.key": []byte("ten")})
+	p, directory := c.read(t), t.TempDir()
+	if !bytes.HasPrefix(p.file(apiServer, "kube-apiserver-pod.yaml"), []byte("pod-10 ")) || string(p.file(apiServer, "secrets/etcd-client/tls.key")) != "ten" {
+		t.Errorf("from the snapshot: %v, %v", p.revisions, p.Lacks)
+	}
+	_, p, err := ReadWith(t.Context(), p.backup, master.backup, io.Discard)
+	check(t, err)
+	_, err = p.Write(directory, []net.IP{net.IPv6loopback}, now)
+	check(t, err)
+	if r, _ := readRecord(directory); p.files[resources+"/"+apiPodFile] == nil || len(r.Nodes) != 1 {
+		t.Errorf("from a master: %v, with the lost Nodes %v", p.revisions, r.Nodes)
+	}
+	c.objects["namespaces/kube-system"] = `"metadata":{"uid":"another"}`
+	if _, _, err := ReadWith(t.Context(), p.backup, c.read(t).backup, io.Discard); err == nil {
+		t.Error("the keys of another cluster were taken")
+	}
+}
+
+func TestADrillKnowsAllHostsAndUploadsNothing(t *testing.T) {
+	c, directory := newCluster(t), t.TempDir()
+	c.objects["configmaps/openshift-etcd/etcd-endpoints"] = `"data":{"1":"192.0.2.3"}`
+	c.objects["minions/late"] = `"metadata":{"name":"late","labels":{"node-role.kubernetes.io/master":""}},"status":{"addresses":[` +
+		`{"type":"ExternalIP","address":"192.0.2.99"},{"type":"InternalIP","address":"2001:db8::4"},{"type":"InternalIP","address":"192.0.2.4"}]}`
+	c.objects[apiSecrets+"node-kubeconfigs"] = data(map[string][]byte{"lb-ext.kubeconfig": []byte("clusters: [{cluster: {server: api}}]")})
+	p := c.read(t)
+	p.Drill = true
+	lost, err := p.Write(directory, []net.IP{net.ParseIP("192.0.2.1")}, now)
+	if got := strings.Join(lost, " "); got != "192.0.2.3 192.0.2.4 2001:db8::2" {
+		t.Errorf("lost are %s: %v", got, err)
+	}
+	archive := filepath.Join(directory, "host", backupfile.ArchiveFile("rebuild"))
+	if got, err := exec.Command("tar", "-xOzf", archive, work+"/input/offsite/"+offsite.RolledBack).Output(); string(got) != offsite.Drill {
+		t.Errorf("copies go to %q: %v", got, err)
+	}
+	if !bytes.Contains(p.kubeconfig, []byte("tls-server-name: api-int.example.test\n")) {
+		t.Errorf("the kubeconfig is %s", p.kubeconfig)
+	}
+	check(t, os.WriteFile(filepath.Join(directory, recordFile), []byte("{"), 0o600))
+	if _, err := p.Write(directory, []net.IP{net.IPv6loopback}, now); err == nil {
+		t.Error("a damaged record counts as none")
+	}
+}
+
+// Shell scripts stand in for the programs that reach other machines.
+func TestTheScriptsOfTheWorkstation(t *testing.T) {
+	directory, bin := filepath.Join(t.TempDir(), "a b"), t.TempDir()
+	_, err := newCluster(t).read(t).Write(directory, []net.IP{net.ParseIP("192.0.2.1")}, now)
+	check(t, err)
+	for name, text := range map[string]string{
+		"podman": `echo "podman $*" >&2; echo id`, "curl": `:`, "ssh": `exec bash -c "${@: -1}"`,
+		"sudo": `test -s "$2" && printf '[%s]' "${@:3}"; exit 7`, "mktemp": `mkdir "$COPY" && echo "$COPY"`,
+	} {
+		check(t, os.WriteFile(filepath.Join(bin, name), []byte("#!/usr/bin/env bash\n"+text), 0o700))
+	}
+	t.Setenv("PATH", bin+":"+os.Getenv("PATH"))
+	t.Setenv("COPY", bin+"/copy")
+	if out, err := exec.Command("bash", directory+"/ignition.sh").CombinedOutput(); err != nil || !bytes.HasSuffix(out, []byte("podman rm -f id\n")) {
+		t.Errorf("ignition.sh: %v: %s", err, out)
+	}
+	command := exec.Command("bash", directory+"/restore.sh", "a; b")
+	out, _ := command.CombinedOutput()
+	if _, err := os.Stat(bin + "/copy"); err == nil || command.ProcessState.ExitCode() != 7 || string(out) != "[--lost=2001:db8::2][a; b]" {
+		t.Errorf("restore.sh: %v: %s; the copy: %v", command.ProcessState, out, err)
+	}
+}
