@@ -41,6 +41,10 @@ func (w *world) couldServe(s *state, c uint8, i int) set {
 // breaksListsAreCurrent judges a restore without quorum on host i, which has asked some hosts.
 func (w *world) breaksListsAreCurrent(s *state, i int, asked set) bool {
 	strangers := w.couldServe(s, s.newest, i) &^ asked
+	if strangers != 0 && s.hosts[i].rebuilds {
+		// A rebuild must know them.
+		return false
+	}
 	for c := uint8(1); c <= s.newest; c++ {
 		strangers |= w.couldServe(s, c, i) & w.where(s, func(_ int, h *host) bool {
 			return !(h.asks() | h.pending.former).has(i)

@@ -92,7 +92,7 @@ func (w *world) check(step *step) string {
 	if readable, salvageable := w.copies(s); s.readable&^readable|s.salvageable&^salvageable != 0 {
 		return "last copy: an acknowledged write is on no host any more"
 	}
-	if s.clusters[s.newest].sealed&^s.apiKeys != 0 && w.serving(s, s.newest) != 0 {
+	if s.clusters[s.newest].sealed&^s.apiKeys != 0 && !s.replacedKeys && w.serving(s, s.newest) != 0 {
 		return "readable: objects are encrypted with a key that the API servers do not have"
 	}
 	return step.wrong

@@ -61,7 +61,7 @@ func (s seed) isPartOf(w *world) bool {
 	}
 	own := s.world()
 	return w.hosts == 3 && w.tight == own.tight && w.apart == own.apart && w.late == own.late &&
-		w.partial == own.partial && w.private == own.private
+		w.partial == own.partial && w.private == own.private && w.offsite == own.offsite
 }
 
 func fenceSees(change func(*start.Fence)) func(*world) {
@@ -170,6 +170,30 @@ func TestFaultsOfTheSecondReleaseAreFound(t *testing.T) {
 		{
 			name: "a locked database has revision 0", budget: budget{restores: 1, powerCuts: 1},
 			violates: "right advice: quorum-restore.sh names a host that has no", change: func(w *world) { w.skipsLocked = true },
+		},
+	})
+}
+
+// TestFaultsOfTheThirdReleaseAreFound puts back the rules of c3cae7c9, one at a time.
+func TestFaultsOfTheThirdReleaseAreFound(t *testing.T) {
+	ignoresBucket := func(w *world) { w.ignoresBucket = true }
+	find(t, []seed{
+		{
+			name: "the clock sets no floor", budget: budget{disasters: 2}, violates: "rising revisions",
+			change: func(w *world) { w.first = func(h restore.History) int64 { return h.Highest + restore.Margin } },
+		},
+		{name: "the bucket sets no floor", budget: budget{disasters: 2}, kind: offsite, violates: "rising revisions", change: ignoresBucket},
+		{
+			name: "a stale survivor ignores the bucket", budget: budget{writes: 1, crashes: 1, disasters: 1}, kind: offsite,
+			violates: "last copy: quorum-restore.sh gives up a write that the bucket", change: ignoresBucket,
+		},
+		{
+			name: "disabled.json outlives its cluster", budget: budget{restores: 2, crashes: 2},
+			violates: "one cluster", change: func(w *world) { w.keepsMarker = true },
+		},
+		{
+			name: "a rebuild knows only the members of the copy", budget: budget{restores: 1, disasters: 2}, kind: offsite,
+			violates: "one cluster", change: func(w *world) { w.trustsMemberList = true },
 		},
 	})
 }

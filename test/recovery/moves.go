@@ -81,6 +81,7 @@ func (m *mover) successors(s *state) []step {
 	m.operatorMoves()
 	m.rotationMoves()
 	m.clusterMoves()
+	m.disasterMoves()
 	return m.steps
 }
 
@@ -178,16 +179,13 @@ func (m *mover) repairMoves(i int) {
 }
 
 func (m *mover) clusterMoves() {
-	if m.serving != 0 {
+	if m.serving != 0 && !m.from.replacedKeys {
 		m.spend(writes, clientWrites, m.serving, func(s *state) {
 			write := only(s.left[writes])
 			s.clusters[s.newest].writes |= write
 			s.readable, s.salvageable = s.readable|write, s.salvageable|write
 		})
-		m.spend(backups, backupIsMade, m.serving, func(s *state) {
-			c := &s.clusters[s.newest]
-			s.backup = backup{s.newest, s.revision(data{condition: start.Readable, cluster: s.newest, writes: c.writes}), c.writes, c.replaced, c.secrets}
-		})
+		m.spend(backups, backupIsMade, m.serving, func(s *state) { s.backup = s.head() })
 	}
 	m.spend(powerCuts, powerFails, m.all(), func(s *state) {
 		for i := range m.hosts {

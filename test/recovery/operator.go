@@ -47,7 +47,7 @@ func (m *mover) operatorMoves() {
 		if s.stale.has(i) {
 			m.add(operatorRenews, only(i), func(s *state) { s.stale &^= only(i) })
 		}
-		if m.lags && (h.file.id != s.newest || !(m.serving & c.voters).has(i)) {
+		if h.rebuilds || m.lags && (h.file.id != s.newest || !(m.serving&c.voters).has(i)) {
 			m.add(operatorInforms, only(i), func(s *state) { s.inform(i) })
 		}
 		if h.running && h.data.cluster != s.newest && h.file.id == s.newest {

@@ -22,6 +22,9 @@ func undoes(w *world)  { w.undoes = true }
 func partial(w *world) { w.partial = true }
 func private(w *world) { w.private = true }
 
+func offsite(w *world)      { w.offsite, w.wrongClock = true, true }
+func replacesKeys(w *world) { w.replacesKeys = true }
+
 func defaultWorlds() []*world {
 	return []*world{
 		of(3, "a restore, a write, a power cut, a cut link", budget{writes: 1, restores: 1, powerCuts: 1, cuts: 1}),
@@ -44,6 +47,11 @@ func defaultWorlds() []*world {
 		of(3, "a restore, a power cut, a new CA", budget{restores: 1, powerCuts: 1, caRotations: 1}),
 		of(3, "the same with private records, and a crash", budget{restores: 1, crashes: 1, powerCuts: 1, caRotations: 1}, private),
 		of(3, "readable damage twice, a write, a crash", budget{writes: 1, damages: 2, crashes: 1}, partial),
+		of(3, "two restores, two crashes", budget{restores: 2, crashes: 2}),
+		of(3, "two disasters, a write, only the clock", budget{writes: 1, disasters: 2}),
+		of(3, "two disasters, a restore, the bucket, a wrong clock", budget{restores: 1, disasters: 2}, offsite),
+		of(3, "a disaster, a write, a crash, the bucket", budget{writes: 1, crashes: 1, disasters: 1}, offsite),
+		of(3, "a restore with replaced keys, a backup, three new keys", budget{backups: 1, restores: 1, keyRotations: 3}, replacesKeys),
 		of(5, "a restore, a cut link", budget{restores: 1, cuts: 1}),
 		of(5, "damage twice, a write", budget{writes: 1, damages: 2}),
 	}

@@ -88,7 +88,12 @@ func (m *mover) restoreMoves(i int) {
 		c.needed, c.cluster, c.members, c.former = needed, h.clusterID(), h.file.endpoints, h.file.former
 		m.run(i, c)
 	}
-	begin(command{source: s.backup})
+	if begin(command{source: s.backup}); s.replacedKeys {
+		return
+	}
+	if m.offsite {
+		begin(command{source: s.bucket})
+	}
 	if h.data.condition == start.Readable {
 		begin(command{own: true, source: s.copyOf(h.data)})
 	}
@@ -179,6 +184,9 @@ func (m *mover) copy(i int, c *command) bool {
 		m.add(keysAreAdded, m.all(), func(s *state) { s.setKeys(s.apiKeys | c.source.keys) })
 		return false
 	}
+	if c.own && m.bucketIsLater(c.source) {
+		return false
+	}
 	situation, _ := m.restoreSituation(i, c)
 	d := m.restore(situation)
 	if d.Step == restore.Refuse && d.Why[0].Reason == reason.LaterDataElsewhere && m.takeAdvice(i, situation, d.Why[0]) {
@@ -192,6 +200,9 @@ func (m *mover) copy(i int, c *command) bool {
 		return false
 	}
 	c.source.replaced |= only(c.source.cluster) | only(h.file.id) | only(h.clusterID())
+	if !m.ignoresBucket {
+		c.source.replaced |= only(s.bucket.cluster)
+	}
 	if situation.Quorum.Holds() {
 		c.source.replaced |= s.clusters[s.newest].replaced
 	}
@@ -201,7 +212,7 @@ func (m *mover) copy(i int, c *command) bool {
 			newest = max(newest, int64(s.hosts[j].record.revision))
 		}
 	}
-	c.first, c.source.keys = max(uint8(newest), c.source.revision)+margin, m.carryKeys(c.source.keys)
+	c.first, c.source.keys = m.firstRevision(max(uint8(newest), c.source.revision), situation.Quorum.Holds()), m.carryKeys(c.source.keys)
 	return true
 }
 
@@ -248,6 +259,11 @@ func (m *mover) recheck(i int, c *command) bool {
 	}) != 0 {
 		m.fail(phaseEnds[restore.Recheck], only(i), "last copy: quorum-restore.sh gives up a write that a host which answers has")
 	}
+	if asked&m.where(s, func(j int, other *host) bool {
+		return s.reaches(i, j) && other.isMember(s.newest) && other.disabled != s.newest
+	}) != 0 {
+		m.fail(phaseEnds[restore.Recheck], only(i), "one cluster: a restore passes over a member that answers and is not disabled")
+	}
 	// A command that lost quorum halfway was run again, and has read cluster.json again.
 	if s.restoring.has(i) && situation.Quorum.Holds() {
 		c.members |= s.remembered
@@ -284,7 +300,7 @@ func (m *mover) commit(i int, c command) {
 			firstRevision: c.first, secrets: c.source.secrets, pending: true,
 		}
 		h.stop()
-		h.record, h.abandoned = record{s.newest, c.first}, false
+		h.record, h.abandoned, h.rebuilds, s.replacedKeys = record{s.newest, c.first}, false, false, false
 		h.pending = pending{cluster: s.newest, former: (c.members | c.former) &^ only(i), before: before}
 		if m.end(s, i); !m.late {
 			s.activate(i)
@@ -292,6 +308,12 @@ func (m *mover) commit(i int, c command) {
 	})
 	if c.own && m.from.hosts[i].data.writes&^c.source.writes != 0 {
 		committed.wrong = "last copy: quorum-restore.sh gives up a write that its own host has acknowledged"
+	}
+	if bucket := m.from.bucket; c.own && bucket.cluster == c.source.cluster && bucket.writes&^c.source.writes != 0 {
+		committed.wrong = "last copy: quorum-restore.sh gives up a write that the bucket has"
+	}
+	if c.first <= m.from.served {
+		committed.wrong = "rising revisions: clients have seen the revision at which the restored cluster begins"
 	}
 }
 

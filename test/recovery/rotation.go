@@ -20,7 +20,7 @@ func (s set) highest() set { return set(uint(1) << bits.Len8(uint8(s)) >> 1) }
 // of a restore and its commit.
 func (m *mover) rotationMoves() {
 	s, c := m.from, &m.from.clusters[m.from.newest]
-	if m.serving == 0 || m.past(restore.Recheck) != 0 {
+	if m.serving == 0 || s.replacedKeys || m.past(restore.Recheck) != 0 {
 		return
 	}
 	stale := m.where(s, func(_ int, h *host) bool { return h.file.id != s.newest }) &^ (c.voters | c.learners)

@@ -218,6 +218,9 @@ func (m *mover) carryOut(i int, s start.Situation, d start.Decision, t timing) {
 		joined := m.add(etcdJoins, only(i), func(s *state) {
 			s.clusters[s.newest].unstarted &^= only(i)
 			s.hosts[i].data, s.hosts[i].running = data{condition: start.Readable, cluster: s.newest}, true
+			if s.hosts[i].rebuilds = false; !m.keepsMarker {
+				s.hosts[i].disabled = 0
+			}
 		})
 		if !m.from.clusters[m.from.newest].unstarted.has(i) {
 			joined.wrong = "last copy: a member comes back without the writes that it has acknowledged"

@@ -67,6 +67,8 @@ type host struct {
 	pending  pending
 	// abandoned: disable-etcd.sh was run after the commit of a restore here, and has left its data.
 	abandoned bool
+	// rebuilds: it has its cluster.json from `oc etcd rebuild`, and no data yet.
+	rebuilds bool
 	// knows are the hosts that had reported a restore when start-etcd-now.sh was run here.
 	knows set
 	// archives are sorted, and have no duplicates and none without a write.
@@ -100,6 +102,13 @@ type state struct {
 	clusters [maxClusters + 1]cluster
 	newest   uint8
 	backup   backup
+	// bucket is the end of the off-site journal, and copied are the members in the copy that it continues.
+	bucket backup
+	copied set
+	// served is the highest revision that clients have seen, in a world with disasters.
+	served uint8
+	// replacedKeys: the API is down until the backup is restored.
+	replacedKeys bool
 	// restoring is the host of a restore that has begun to remove members. The administrator runs it again if it fails.
 	// remembered are the endpoints that the command read before it removed any.
 	restoring, remembered set
@@ -167,6 +176,11 @@ func (s *state) revision(d data) uint8 {
 	return c.firstRevision + uint8((d.writes &^ c.inherited).size())
 }
 
+// head is a backup of the newest cluster as it is now.
+func (s *state) head() backup {
+	return s.copyOf(data{cluster: s.newest, writes: s.clusters[s.newest].writes})
+}
+
 // copies returns the writes of which there is a good copy, and those of which there is any.
 func (w *world) copies(s *state) (readable, salvageable set) {
 	readable, salvageable = s.moved, s.moved
@@ -230,7 +244,9 @@ func (w *world) settle(s *state) {
 		return
 	}
 	c, leader := &s.clusters[s.newest], bits.TrailingZeros8(uint8(serving))
-	c.sealed |= s.apiKeys.highest()
+	if c.sealed |= s.apiKeys.highest(); w.hasDisasters() {
+		w.upload(s)
+	}
 	for i := range w.hosts {
 		switch h := &s.hosts[i]; {
 		case serving.has(i):
@@ -242,7 +258,7 @@ func (w *world) settle(s *state) {
 			// It hears that it was removed.
 			h.stop()
 		}
-		if !w.lags && s.reaches(i, leader) && !(serving&c.voters | s.stale).has(i) {
+		if !w.lags && !s.hosts[i].rebuilds && s.reaches(i, leader) && !(serving&c.voters | s.stale).has(i) {
 			s.inform(i)
 		}
 	}
@@ -281,6 +297,7 @@ func (w *world) forget(s *state) {
 
 // inform is the operator's pod that brings cluster.json to a host.
 func (s *state) inform(i int) {
+	s.hosts[i].rebuilds = false
 	s.hosts[i].file.id, s.hosts[i].file.endpoints = s.newest, s.clusters[s.newest].voters
 }
 

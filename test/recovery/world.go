@@ -29,6 +29,8 @@ const (
 	caRotations
 	// keyRotations make a new encryption key. The first one switches encryption on.
 	keyRotations
+	// disasters destroy one host, most or all of them, with their disks.
+	disasters
 	events
 )
 
@@ -55,6 +57,10 @@ type world struct {
 	partial bool
 	// private: hosts report their records only to clients that they trust.
 	private bool
+	// offsite: a bucket has the journal. wrongClock: the clocks are far behind.
+	offsite, wrongClock bool
+	// replacesKeys: the API servers may get only the backup's keys before it is restored.
+	replacesKeys bool
 	// without is an assumption that this world does not make.
 	without assumption
 	code
@@ -74,12 +80,16 @@ type code struct {
 	keys   func(restore.Keys) restore.KeyPlan
 	// keepsPending: disable-etcd.sh ignores restored data that waits. skipsLocked: a locked database is not read.
 	keepsPending, skipsLocked bool
+	first                     func(restore.History) int64
+	// ignoresBucket: a restore does not compare it. trustsMemberList: a rebuild knows only the members of the copy.
+	// keepsMarker: disabled.json stays when its host joins, and is believed.
+	ignoresBucket, trustsMemberList, keepsMarker bool
 }
 
 func shipped() code {
 	return code{
 		start: start.Decide, superseded: start.Superseded, restore: restore.Decide,
-		phases: restore.Phases(), keys: restore.PlanKeys,
+		phases: restore.Phases(), keys: restore.PlanKeys, first: restore.FirstRevision,
 		fence: func(f start.Fence) (later, silent string) {
 			later, silent, _ = f.Holds()
 			return later, silent
@@ -99,6 +109,9 @@ func (w *world) initial() state {
 			running: true, served: true, data: data{condition: start.Readable, cluster: 1},
 			record: record{1, 1}, file: clusterFile{id: 1, endpoints: w.all()},
 		}
+	}
+	if w.hasDisasters() {
+		w.upload(&s)
 	}
 	return s
 }
