@@ -51,7 +51,7 @@ The exit status is 0 only if no claim was broken.`,
 	flags.Float64Var(&options.hours, "hours", 0.5, "how long new walks are begun, in hours")
 	flags.IntVar(&options.walks, "walks", 0, "how many walks at most (default: as many as fit into the time)")
 	flags.IntVar(&options.first, "first", 1, "number of the first walk: to play one again, give it and --walks 1")
-	flags.BoolVar(&options.disasters, "disasters", false, "play history, a backup, more history, and then a restore or a loss of quorum")
+	flags.BoolVar(&options.disasters, "disasters", false, "play history, a backup, more history, and then two restores or losses of quorum")
 	flags.BoolVar(&options.shorten, "shorten", true, "play beginnings of a walk that fails, up to ten times, to find the shortest")
 	flags.Int64Var(&options.run.seed, "seed", 0, "number that decides all walks (default: a new one, which is printed)")
 	flags.StringVar(&options.run.operator, "operator-binary", "", "program to run as the operator (default: bin/cluster-etcd-operator of this checkout)")

@@ -15,7 +15,7 @@ type disasterWalker struct {
 	left int
 }
 
-// NewDisaster makes a walk of random history, a backup, more history, and then a restore or a loss of quorum. After the
+// NewDisaster makes a walk of random history, a backup, more history, and then two restores or losses of quorum. After a
 // recovery's command nobody helps. With fewer moves than the seed chooses, the end of the history is left out.
 func NewDisaster(number int, seed int64, moves int) Walk {
 	random := scenario.Random(seed, "disaster")
@@ -23,6 +23,7 @@ func NewDisaster(number int, seed int64, moves int) Walk {
 	// All is drawn before the history, so that a shorter walk ends in the same way.
 	recovery, place := pick(random, recoveries), random.IntN(w.size)
 	before, after := random.IntN(2), 1+random.IntN(2)
+	second, secondPlace := pick(random, recoveries), random.IntN(w.size)
 	if w.left = before + after; moves >= 0 {
 		w.left = min(w.left, moves)
 	}
@@ -43,24 +44,37 @@ func NewDisaster(number int, seed int64, moves int) Walk {
 	}
 	if place < 0 {
 		place = w.size - 1
-		w.step("run: {command: [cp, -a, for-later, hosts/%s/root/var/lib/]}", w.stay[place].name)
 	}
+	w.recoverOn(place, recovery, recovery.fromBackup)
+	w.recoverOn(secondPlace, second, recovery.fromBackup || second.fromBackup)
+
+	var text strings.Builder
+	fmt.Fprintf(&text, "name: %s\nabout: A random history of %d moves, from seed %d; then %s, and %s.\n", name, w.moved, seed, recovery.about, second.about)
+	text.WriteString("control-planes: 3\noperator-pod: true\nload: {clients: 3, writes: 6}\nmin-voters: 1\ndeadline: 55m\n")
+	fmt.Fprintf(&text, "steps:\n- %s\n", strings.Join(w.steps, "\n- "))
+	return Walk{Name: name, Number: number, Seed: seed, Moves: w.moved, Text: text.String()}
+}
+
+// recoverOn plays a recovery, waits until all is whole, and checks the data and that the revision has risen.
+func (w *disasterWalker) recoverOn(place int, r recovery, rolledBack bool) {
+	const revision = `kubectl create configmap probe-$$(date +%s%N) -o jsonpath={.metadata.resourceVersion}`
 	host := w.stay[place]
-	recovery.play(w, host, slices.Delete(slices.Clone(w.stay), place, place+1))
+	w.step("run: {command: [cp, -a, for-later, hosts/%s/root/var/lib/]}", host.name)
+	w.step("run: {command: [sh, -c, '%s >served'], within: 1m}", revision)
+	w.kubectl("get etcd cluster -o jsonpath={.status.latestAvailableRevision} >rolled-out")
+	r.play(w, host, slices.Delete(slices.Clone(w.stay), place, place+1))
+	w.step("run: {command: [sh, -c, 'test $$(%s) -gt $$(cat served)'], within: 3m}", revision)
+	// Until the next revision of the pod, the samples may show the cluster as the recovery before has left it.
+	w.step("run: {command: [sh, -c, 'test $$(kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision}) -gt $$(cat rolled-out)'], within: 10m}")
+	w.step("sleep: {for: 2s}")
 	w.step("wait: {until: 'healthyVoters == 3 and revision > 100 and all(revisions, .current == revision and .target == 0)', within: 10m}")
 	w.settle()
 	w.kubectl("get configmap before-the-backup")
-	if recovery.fromBackup {
+	if rolledBack {
 		w.step(`run: {command: [sh, -c, 'kubectl get configmap after-the-backup 2>&1 | grep NotFound']}`)
 	} else {
 		w.kubectl("get configmap after-the-backup")
 	}
-
-	var text strings.Builder
-	fmt.Fprintf(&text, "name: %s\nabout: A random history of %d moves, from seed %d; then %s.\n", name, w.moved, seed, recovery.about)
-	text.WriteString("control-planes: 3\noperator-pod: true\nload: {clients: 3, writes: 6}\nmin-voters: 1\ndeadline: 40m\n")
-	fmt.Fprintf(&text, "steps:\n- %s\n", strings.Join(w.steps, "\n- "))
-	return Walk{Name: name, Number: number, Seed: seed, Moves: w.moved, Text: text.String()}
 }
 
 // recovery is a disaster, and what an administrator does on host then.

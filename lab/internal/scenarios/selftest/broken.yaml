@@ -737,6 +737,13 @@
   - function: pkg/operator/installer.controller.addOffsite
     begin: return
   breaks: EtcdOffsiteBackupsCurrent
+- scenario: rebuild-twice
+  rule: R17.2
+  about: the clock sets no floor for the revision
+  changes:
+  - function: pkg/decide/restore.FirstRevision
+    begin: return h.Highest + Margin
+  breaks: sleep 7652
 - scenario: new-addresses
   rule: R5.5
   about: no peer URL is ever updated

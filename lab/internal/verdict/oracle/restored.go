@@ -17,8 +17,11 @@ var restores = []string{"etcd-member restore", "cluster-restore.sh", "etcd-membe
 func sinceRestore(r history.Recording) (history.Recording, bool) {
 	var from time.Duration
 	for _, s := range r.Steps {
-		if slices.ContainsFunc(restores, func(name string) bool { return strings.Contains(s.Name, name) }) && s.Failed == "" {
-			from = s.To
+		for line := range strings.Lines(s.Name) {
+			has := func(word string) bool { return strings.Contains(line, word) }
+			if slices.ContainsFunc(restores, has) && !has("--dry-run") && s.Failed == "" {
+				from = s.To
+			}
 		}
 	}
 	if from == 0 {

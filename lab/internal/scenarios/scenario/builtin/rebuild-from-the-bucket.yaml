@@ -169,7 +169,7 @@ steps:
       exec >>log/rebuild.txt 2>&1
       cd laptop
       for twice in 1 2; do
-        KUBECONFIG=/nonexistent oc etcd rebuild --finish master-3 --kubeconfig rebuild/kubeconfig rebuild
+        KUBECONFIG=/nonexistent oc etcd rebuild --finish master-3 rebuild
       done
     within: 3m
 - run:
