@@ -29,9 +29,7 @@ var notPlayed = map[string]string{
 	"etcd-member.previous":          "a host has that binary only after an upgrade",
 	"machines.cluster.x-k8s.io":     "it needs Cluster API; cluster-api-escape-hatch removes the same hooks",
 	`{"authoritativeAPI":`:          "no migration gets stuck in the lab",
-	"rebuild.sh --lost":             "rebuild-from-the-bucket runs what the step before it prints",
-	"restore.sh s3://":              "it asks a terminal for the key; restore-from-the-bucket adds --identity",
-	"restore.sh --dry-run s3://":    "it asks a terminal for the key; restore-from-the-bucket adds --identity",
+	"--dry-run --at latest s3://":   "it asks a terminal for the key; restore-from-the-bucket adds --identity",
 	"etcd-offsite-before-restore":   "that ConfigMap exists only if a restore has rolled back the off-site settings",
 }
 
