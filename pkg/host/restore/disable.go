@@ -53,9 +53,11 @@ func Disable(ctx context.Context, directory, hostFolder string, end func() error
 	// A damaged file lists no members.
 	var known start.Cluster
 	_ = files.ReadJSON(filepath.Join(hostFolder, start.ClusterFile), &known)
+	var record start.Revision
+	_ = files.ReadJSON(filepath.Join(directory, start.RevisionFile), &record)
 	// Another host must not go on with older data (rule R17.5).
 	if err := files.WriteJSON(ctx, path, start.Disabled{
-		Cluster: id, Revision: backup.LastRevision(start.DatabaseIn(directory)),
+		Cluster: id, Recorded: record.ClusterID, Revision: backup.LastRevision(start.DatabaseIn(directory)),
 		Outvoted: start.Outvoted(filepath.Join(directory, "member")), Endpoints: strings.Join(known.Endpoints, " "),
 	}); err != nil {
 		return err

@@ -170,7 +170,7 @@ func (s Situation) withoutData() Decision {
 	case i >= 0:
 		return Decision{Join, facts.HostStarting, fmt.Sprintf("etcd joins as member %s", s.List.Members[i].ID)}
 	default:
-		return Decision{Wait, facts.HostWaitsToBeAdded, "the operator has not added a member for " + s.PeerURL + " yet"}
+		return Decision{Wait, facts.HostWaitsToBeAdded, "there is no data, and the operator has not added a member for " + s.PeerURL + " yet"}
 	}
 }
 

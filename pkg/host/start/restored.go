@@ -55,6 +55,8 @@ type Disabled struct {
 	Restores bool `json:"restores,omitempty"`
 	// Revision is that of the data; 0 if it is not known.
 	Revision int64 `json:"revision,omitempty"`
+	// Recorded is the cluster that RevisionFile named at the time, which lags behind the data.
+	Recorded uint64 `json:"recorded,omitempty"`
 	// Outvoted: the data differs from that of a majority of the voters.
 	Outvoted bool `json:"outvoted,omitempty"`
 	// Endpoints are those of ClusterFile, separated by blanks. The host that restores may have missed a change of the members.

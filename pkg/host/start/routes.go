@@ -55,7 +55,8 @@ func AskDisabled(ctx context.Context, address string, config *tls.Config, cluste
 	// Earlier releases left the file when the host joined a restored cluster. A host without data has no record.
 	record, _ := RevisionRoute.Ask(ctx, address, config)
 	status, _ := serve.AskStatus(ctx, address, config)
-	joinedAnother := record.ClusterID != 0 && strconv.FormatUint(record.ClusterID, 16) != disabled.Cluster ||
+	joinedAnother := record.ClusterID != 0 && record.ClusterID != disabled.Recorded &&
+		strconv.FormatUint(record.ClusterID, 16) != disabled.Cluster ||
 		status.DataCluster != "" && status.DataCluster != disabled.Cluster
 	// After another restore, only the host knows whether the file is about its present data, or it has none.
 	if (disabled.Cluster != cluster || joinedAnother) && status.Code != facts.HostDisabled && status.Code != facts.HostWaitsForQuorum {
