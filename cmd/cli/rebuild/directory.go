@@ -156,7 +156,9 @@ func (p *Parts) Write(directory string, addresses []net.IP, now time.Time) (lost
 	name, predecessor := "rebuild", backupfile.Predecessor{MaxRevision: next.Highest - restore.Margin, Clusters: next.Clusters}
 	predecessor.ClusterID, _ = strconv.ParseUint(p.latestCluster, 16, 64)
 	if m := p.backup.Manifest; m != nil {
-		name, predecessor.Time = m.Time.UTC().Format("2006-01-02_150405"), m.Time
+		if name = m.Time.UTC().Format("2006-01-02_150405"); m.Doubt == "" {
+			predecessor.Time = m.Time
+		}
 	}
 	files := map[string][]byte{
 		"host/rebuild.sh": script, "host/" + backupfile.ArchiveFile(name): archive,

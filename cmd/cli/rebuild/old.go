@@ -143,7 +143,9 @@ func (p *Parts) addLaterHosts(ctx context.Context, location string, options back
 
 // Age says how old the data is.
 func (p *Parts) Age(now time.Time) string {
-	if m := p.backup.Manifest; m != nil {
+	if m := p.backup.Manifest; m != nil && m.Doubt != "" {
+		return fmt.Sprintf("It was made %s, and its data may be much older.\n", backupfile.Age(m.Time, now))
+	} else if m != nil {
 		return fmt.Sprintf("Its data has revision %d, and was current %s. All later writes are lost.\n", m.Revision, backupfile.Age(m.Time, now))
 	}
 	return "The age of its data is unknown, since it has no manifest.\n"

@@ -104,7 +104,7 @@ func (r *restoring) ask(ctx context.Context) error {
 			fmt.Fprintf(r.Out, "WARNING: --lost %s has no effect: this host knows no other member with that name or address.\n", name)
 		}
 	}
-	r.found = s
+	r.found, r.lagging = s, !s.Quorum.Holds()
 	r.refuse(decide.Refusals(s)...)
 	if r.isLoneArbiter() {
 		r.refuse(reason.Finding{Reason: reason.OnlyArbiterLeft})

@@ -31,6 +31,8 @@ func (r *restoring) printLoss() {
 	case len(r.silent) > 0:
 		fmt.Fprintf(r.Out, "It is not known how many changes are lost: %d that a source has reported, and any later ones that only %s had.",
 			lost, strings.Join(r.silent, " or "))
+	case r.lagging:
+		fmt.Fprintf(r.Out, "%d changes are known to be lost, and any last ones that only the WAL of a member has.", lost)
 	default:
 		fmt.Fprintf(r.Out, "At most %d changes are lost: the newest revision that a host has recorded is %d.", lost, newest)
 	}

@@ -31,6 +31,10 @@ func TestNoUpperBoundIsPromisedIfAHostDidNotAnswer(t *testing.T) {
 	if got := said.String(); strings.Contains(got, "At most") || !strings.Contains(got, "later ones that only a or b had") {
 		t.Errorf("the plan says %q", got)
 	}
+	r.silent, r.lagging = nil, true
+	if r.printLoss(); strings.Contains(said.String(), "At most") {
+		t.Errorf("without quorum, the plan says %q", &said)
+	}
 }
 
 func TestDataAboveTheQuotaIsReported(t *testing.T) {

@@ -117,6 +117,8 @@ type restoring struct {
 	// newest is the highest revision that any host remembers, and silent are those that reported none.
 	newest int64
 	silent []string
+	// lagging: without quorum, revisions come from databases, which lack the last writes of their WALs.
+	lagging bool
 	// size is that of the snapshot, and need what the restore takes of the disk.
 	size, need int64
 	// startTook is how long etcd took to serve the restored data.
@@ -175,7 +177,7 @@ func Run(ctx context.Context, c Config) error {
 	}
 	for _, phase := range decide.Phases() {
 		if phase == decide.Confirm && c.DryRun {
-			fmt.Fprintf(c.Out, "Nothing was changed. Without --dry-run, the command does all of the above again, in about %s. Then:\n", roundUp(c.Now().Sub(began)))
+			fmt.Fprintf(c.Out, "Nothing was changed. A real run does all of the above again, in about %s. Then:\n", roundUp(c.Now().Sub(began)))
 			r.printPlan()
 			r.printCommand()
 			return nil

@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -90,12 +91,14 @@ func (c *cluster) rebuildOn(t *testing.T, h *host, folder, program string) {
 	must(t, err)
 	c.startAgain(t, h)
 	c.waits(t, h, "there is no data")
+	must(t, os.MkdirAll(h.data(), 0o700))
+	must(t, exec.Command("cp", filepath.Join(copied, backupfile.PredecessorFile), filepath.Join(h.data(), "revision.json")).Run())
 	config := c.restoreOn(t, h, copied)
 	if output, err := run(t, []string{
 		program, "restore", "--dry-run", "--lost=" + strings.Join(lost, ","), "--name=" + h.name, "--endpoint=" + config.Endpoint,
 		"--data-dir=" + h.data(), "--host-dir=" + h.folder,
 		"--cert=" + config.TLS.Certificate, "--key=" + config.TLS.Key, "--cacert=" + config.TLS.Authorities, copied,
-	}); err != nil {
+	}); err != nil || !regexp.MustCompile(`at revision \d{14}`).MatchString(output) {
 		t.Fatalf("%v: %s", err, output)
 	}
 	config.Lost, config.End = lost, func() error { h.process.Kill(); c.startAgain(t, h); return nil }

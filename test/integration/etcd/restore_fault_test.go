@@ -575,7 +575,8 @@ func TestAHostThatWasRestoredAndLostDoesNotServeBesideTheNextOne(t *testing.T) {
 
 // R17.2: the other host has served a restored cluster that this one never heard of.
 func TestRevisionsRiseAboveThoseThatOnlyAnotherHostRemembers(t *testing.T) {
-	const served = 5_000_000_000
+	// No clock gives that much.
+	const served = 2_000_000_000_000_000
 	c := startAsPods(t, 2)
 	h, other := c.hosts[0], c.hosts[1]
 	c.put(t, h, 0, 10)

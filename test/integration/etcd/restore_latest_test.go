@@ -90,6 +90,7 @@ func TestAClientFollowsOneDisasterAfterAnother(t *testing.T) {
 	t.Parallel()
 	c := startAsPods(t, 1)
 	program, _ := starter()
+	c.store(t, c.hosts[0], "/kubernetes.io/namespaces/kube-system", `{"apiVersion":"v1","kind":"Namespace","metadata":{"uid":"ours"}}`)
 	h, folder := c.hosts[0], c.backUpForNewHosts(t, program)
 	follows := func(recovery func()) {
 		t.Helper()
@@ -159,6 +160,8 @@ func TestTheMembersOwnListCorrectsTheRecord(t *testing.T) {
 	t.Parallel()
 	c := startAsPods(t, 2)
 	h, other, members := c.hosts[0], c.hosts[1], c.Endpoints()
+	c.put(t, h, 0, 10)
+	c.commit(t, h)
 	config := c.restoreOn(t, h, c.backUp(t, h))
 	other.process.Kill()
 	h.learns(t, memberstart.Cluster{Endpoints: []string{h.url(clientPort)}, Arbiters: []string{h.name}})

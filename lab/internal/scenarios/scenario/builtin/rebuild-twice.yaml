@@ -124,3 +124,6 @@ steps:
       pgrep -fx 'sleep 7652'
       test $$(pgrep -cfx 'sleep 7651') = 0
     within: 3m
+# The verdict needs a running operator, and two members to compare.
+- create: {host: master-5}
+- wait: {until: 'healthyVoters == 2 and revision > 100', within: 6m}
