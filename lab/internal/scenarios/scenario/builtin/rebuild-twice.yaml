@@ -6,12 +6,12 @@ workers: 1
 operator-pod: true
 short-lease: true
 api-server-pods: true
-load: {clients: 2, writes: 12}
+load: {clients: 4, writes: 200}
 min-voters: 1
 unfinished: true
 deadline: 20m
 steps:
-- wait: {until: healthyVoters == 3, within: 4m}
+- wait: {until: healthyVoters == 3 and budget.disruptionsAllowed == 1, within: 4m}
 - run:
     command:
     - bash
