@@ -37,7 +37,12 @@ spec:
 // runLab keeps the lab's logs, and says where.
 func runLab(bin string, megabytes int) (f figures) {
 	etcdlab, directory := filepath.Join(bin, "etcdlab"), must(os.MkdirTemp("", "etcd-performance-"))
-	defer os.RemoveAll(filepath.Join(directory, "hosts"))
+	defer func() {
+		for _, data := range must(filepath.Glob(filepath.Join(directory, "hosts/*/root/var/lib"))) {
+			// What stays costs only space.
+			_ = os.RemoveAll(data)
+		}
+	}()
 	say("starting the lab; its logs are in " + directory)
 	up := exec.Command(etcdlab, "up", "--fsync", "--keep", directory, "--operator-pod", "--operator-binary", filepath.Join(bin, "cluster-etcd-operator"))
 	up.Stderr = os.Stderr
