@@ -118,6 +118,6 @@ func (c Config) recordMembers(ctx context.Context, client *etcdclient.Client) er
 		return nil
 	}
 	slices.Sort(endpoints)
-	known.Endpoints = endpoints
+	known.Endpoints, known.Listed = endpoints, true
 	return errors.Join(files.WriteJSON(ctx, path, known), start.CommitAddresses(ctx, client, c.Endpoint, list, c.HostFolder))
 }

@@ -78,7 +78,7 @@ func TestAHostKnowsThePresentMembers(t *testing.T) {
 	former := []string{"https://192.0.2.8:2379"}
 	old := start.Cluster{ID: id, Endpoints: []string{"https://192.0.2.9:2379"}, Former: former}
 	inScene(t, old, func(s *scene) {
-		present := start.Cluster{ID: id, Endpoints: s.cluster.Endpoints(), Former: former}
+		present := start.Cluster{ID: id, Endpoints: s.cluster.Endpoints(), Listed: true, Former: former}
 		s.wantMembers(present)
 		there, err := os.Stat(filepath.Join(s.host.HostFolder, start.ClusterFile))
 		if err != nil {
@@ -119,7 +119,7 @@ func TestAHostForgetsARemovedMemberWithinSeconds(t *testing.T) {
 			s.Fatal(err)
 		}
 		s.pass(3 * time.Second)
-		s.wantMembers(start.Cluster{Endpoints: want})
+		s.wantMembers(start.Cluster{Endpoints: want, Listed: true})
 	})
 }
 
@@ -127,7 +127,7 @@ func TestAMemberOfAnOldClusterChangesNothing(t *testing.T) {
 	other := start.Cluster{ID: "c1", Endpoints: []string{"https://192.0.2.9:2379"}}
 	inScene(t, other, func(s *scene) { s.wantMembers(other) })
 	// Only the installer says to which cluster a host belongs.
-	inScene(t, start.Cluster{}, func(s *scene) { s.wantMembers(start.Cluster{Endpoints: s.cluster.Endpoints()}) })
+	inScene(t, start.Cluster{}, func(s *scene) { s.wantMembers(start.Cluster{Endpoints: s.cluster.Endpoints(), Listed: true}) })
 }
 
 func TestTheHighestRevisionIsOnTheHost(t *testing.T) {

@@ -107,9 +107,12 @@ func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
 	return others, nil
 }
 
-// wasJustRemoved reports whether this host's member lists all hosts on record but one. If instead the member has missed
-// that one's joining, it still is no quorum by itself.
+// wasJustRemoved reports whether this host's member lists all hosts that it has listed before, but one. With a record from
+// elsewhere, it may instead have missed that one's joining, and that of others which make a quorum with it.
 func (r *restoring) wasJustRemoved(address string, members []backup.Member) bool {
+	if !r.cluster.Listed {
+		return false
+	}
 	if len(members) == 0 {
 		members = r.stored().Members
 	}

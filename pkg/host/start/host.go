@@ -28,6 +28,8 @@ type Cluster struct {
 	ID string `json:"id,omitempty"`
 	// Endpoints are client URLs of members.
 	Endpoints []string `json:"endpoints"`
+	// Listed: Endpoints came from this host's own member. The installer may know of members that it has missed.
+	Listed bool `json:"listed,omitempty"`
 	// Former are those from before a restore on this host. Another restored cluster may live there.
 	Former []string `json:"former,omitempty"`
 	// Arbiters are the names of the members that get leadership last.
