@@ -24,13 +24,19 @@ type Reach struct {
 	// Highest is the highest revision and Clusters are the IDs of all recent data, also of abandoned histories.
 	Highest  int64
 	Clusters []string
+	// Rivals take the place of Base if a bucket has several clusters and none could be chosen. Each begins at a copy.
+	Rivals []Reach
 	// Problems say what could not be read.
 	Problems []string
 }
 
 // ReachOf reads only manifests and receipts, so it needs no private key. The URL of a copy stands for its directory.
 func ReachOf(ctx context.Context, location string, o offsite.Options) Reach {
-	r := Reach{Location: offsite.DirectoryOf(location)}
+	return reachOf(ctx, offsite.DirectoryOf(location), o)
+}
+
+func reachOf(ctx context.Context, location string, o offsite.Options) Reach {
+	r := Reach{Location: location}
 	o.Progress = nil
 	p, err := OpenPast(ctx, r.Location, Options{Options: o})
 	if err != nil {
@@ -42,8 +48,17 @@ func ReachOf(ctx context.Context, location string, o offsite.Options) Reach {
 	r.Base, _ = l.end()
 	if b, ok := p.shelf.(bucket); ok {
 		recent, unread := b.Recent(ctx)
+		newest := map[string]string{}
 		for _, c := range recent {
 			r.note(c.Cluster, c.Revision)
+			newest[c.Cluster] = c.URL
+		}
+		if err != nil && len(r.Clusters) > 1 {
+			for _, cluster := range r.Clusters {
+				rival := reachOf(ctx, newest[cluster], o)
+				r.Rivals, r.Highest = append(r.Rivals, rival), max(r.Highest, rival.Highest)
+				r.Problems = append(r.Problems, rival.Problems...)
+			}
 		}
 		if err = cmp.Or(err, unread); err == nil && b.Newest().After(r.Time.Add(journal.Tolerance)) {
 			err = fmt.Errorf("no receipt has the revision of the newest copy, of %s", b.Newest().Format(time.RFC3339))
@@ -92,12 +107,20 @@ func (l List) end() (end journal.Base, backup Entry) {
 func (p *Past) takeLaterBackup(ctx context.Context, l List) (taken bool, err error) {
 	const warning = "WARNING: no journal continues the newest backup, so it is taken as it is, without any later write."
 	end, newest := l.end()
-	store, isBucket := p.shelf.(bucket)
+	if p.hasCopyAfter(ctx, end) {
+		if err = p.result.find(ctx, p.location); err == nil {
+			fmt.Fprintln(p.log(), warning)
+		}
+		if err == nil || end.Revision == 0 || ctx.Err() != nil {
+			return true, err
+		}
+		p.result.Origin = ""
+		fmt.Fprintf(p.log(), "WARNING: the newest copy is left out, and may have later data: %s.\n", escape(err.Error()))
+	}
 	_, isLocal := p.shelf.(local)
 	switch {
-	// The stock operator writes no manifest, and release 7cec858d no revision into a receipt.
-	case isBucket && store.Newest().After(end.Time.Add(journal.Tolerance)),
-		isLocal && end.Revision == 0 && len(p.broken) == 0 && (!isDirectory(p.location) || len(list(p.location).snapshots) > 0):
+	// The stock operator writes no manifest.
+	case isLocal && end.Revision == 0 && len(p.broken) == 0 && (!isDirectory(p.location) || len(list(p.location).snapshots) > 0):
 		fmt.Fprintln(p.log(), warning)
 		return true, p.result.find(ctx, p.location)
 	case newest.Location != "":
@@ -111,6 +134,26 @@ func (p *Past) takeLaterBackup(ctx context.Context, l List) (taken bool, err err
 		p.warnOfUnreadEnd(journal.Latest(l.Segments, time.Now()).Path)
 	}
 	return false, nil
+}
+
+// hasCopyAfter reports whether a bucket's newest copy is later than the end of its list. Its time decides only if no
+// receipt has its revision, as with release 7cec858d.
+func (p *Past) hasCopyAfter(ctx context.Context, end journal.Base) bool {
+	store, ok := p.shelf.(bucket)
+	if !ok || len(p.broken) > 0 || !store.Newest().After(end.Time.Add(journal.Tolerance)) {
+		return false
+	}
+	recent, err := store.Recent(ctx)
+	if err == nil && slices.ContainsFunc(recent, func(c offsite.Base) bool {
+		return !c.Time.Before(store.Newest()) && c.Cluster == end.Cluster && c.Revision > 0 && c.Revision <= end.Revision
+	}) {
+		return false
+	}
+	if end.Revision > 0 && time.Until(store.Newest()) > time.Minute {
+		fmt.Fprintf(p.log(), "WARNING: the newest copy is left out, and may have later data. It was made %s.\n", Age(store.Newest(), time.Now()))
+		return false
+	}
+	return true
 }
 
 // warnOfUnreadEnd reports bytes after the last intact frame of a segment. Its size is read first, since it may grow.

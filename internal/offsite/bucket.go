@@ -134,13 +134,22 @@ func (j *Journal) versions(ctx context.Context, prefix string) map[string]string
 // Around returns the times of the copies before and after a revision. Restores raise it, so it only grows.
 func (j *Journal) Around(ctx context.Context, revision int64) (from, to time.Time, err error) {
 	from, to = j.Newest(), time.Now()
+	next := ""
 	for _, c := range slices.Backward(j.copies) {
 		b, err := j.base(ctx, c)
 		if from = c.Time; err != nil || b.Revision > 0 && b.Revision <= revision {
+			if err == nil && next != "" && next != b.Cluster {
+				// That copy may be a clone's, which casts no doubt on the revisions before it.
+				var pieces []Piece
+				pieces, err = j.Pieces(ctx, b.Cluster, from, to)
+				if slices.ContainsFunc(pieces, func(p Piece) bool { return p.End().Last >= revision }) {
+					to = to.Add(-time.Nanosecond)
+				}
+			}
 			return from, to, err
 		}
 		if b.Revision > 0 {
-			to = c.Time
+			to, next = c.Time, b.Cluster
 		}
 	}
 	return to, to, nil

@@ -71,6 +71,12 @@ func (r *restoring) addSource(ctx context.Context, name string, reach backupfile
 	for _, problem := range reach.Problems {
 		r.warnUnasked(name, problem)
 	}
+	for _, rival := range reach.Rivals {
+		r.sources = append(r.sources, decide.Source{
+			Name: "cluster " + rival.Cluster + " in " + name, Revision: rival.Revision, Time: rival.Time,
+			Command: "`cluster-restore.sh --at latest " + quote(rival.Location) + "`, unless that is a drill's data",
+		})
+	}
 	if r.highest = max(r.highest, reach.Highest); reach.Revision == 0 {
 		return
 	}
@@ -140,11 +146,26 @@ func (r *restoring) readLatest(ctx context.Context) error {
 	}
 	fmt.Fprintf(r.Out, "The latest data that this host can read is in %s.\n", later[best].Name)
 	r.backup.Close()
+	own := r.contents.Revision
 	r.Backup, r.At, r.own, r.source, r.refused = later[best].Location, journal.Target{Latest: true}, false, "", nil
 	if err := os.RemoveAll(filepath.Join(r.DataDirectory, ownData)); err != nil {
 		return err
 	}
-	return runSteps(ctx, r.readBackup, r.check, r.ask)
+	err := r.readBackup(ctx)
+	if err == nil && r.contents.Revision < own {
+		err = fmt.Errorf("it ends at revision %d, and the member on this host has %d", r.contents.Revision, own)
+	}
+	if err == nil || ctx.Err() != nil {
+		return runSteps(ctx, r.check, r.ask)
+	}
+	// The source stays, so that compareSources refuses the next best.
+	failed := &r.sources[slices.Index(r.sources, later[best])]
+	failed.Location, failed.Command = "", fmt.Sprintf("this command again when all of it can be read (%v)", err)
+	fmt.Fprintf(r.Out, "WARNING: %s cannot be restored up to revision %d: %v.\n", failed.Name, failed.Revision, err)
+	r.backup.Close()
+	r.backup, r.contents, r.predecessor = backupfile.Backup{}, backup.Contents{}, nil
+	r.own, r.Origin, r.source, r.refused = own > 0, "", "", nil
+	return r.readLatest(ctx)
 }
 
 // compareSources names later data. Whoever has asked for the newest is refused; whoever has named other data is warned.

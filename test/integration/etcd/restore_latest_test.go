@@ -79,6 +79,11 @@ func TestLatestTakesTheNewestOfJournalOwnDataAndBucket(t *testing.T) {
 	own.Fetch, own.Lost = latest.Fetch, nil
 	dryRunSays(t, own, "nothing was changed", "add --lost", "the bucket (last written", "--override LaterSourceExists")
 	dryRunSays(t, latest, "cluster-restore.sh --lost='a b' "+copied.URL)
+	keyless := latest
+	keyless.Fetch.Identity = filepath.Join(t.TempDir(), "missing")
+	dryRunSays(t, keyless, "nothing was changed", "read the private key", "--override LaterSourceExists")
+	keyless.Force = true
+	dryRunSays(t, keyless, "the bucket cannot be restored up to revision 31", "quorum-restore.sh --lost='a b'\n")
 	settings[offsite.SecretAccessKey] = "wrong"
 	own.Fetch.Settings = s3.WriteSettings(t, t.TempDir(), settings)
 	dryRunSays(t, own, "WARNING: it is not known whether the bucket has later data")
@@ -169,8 +174,10 @@ func TestTheMembersOwnListCorrectsTheRecord(t *testing.T) {
 	h.process.Kill()
 	config.Lost, members = []string{other.name}, append(members, c.addHost(t).url(clientPort))
 	h.learns(t, memberstart.Cluster{Endpoints: members})
+	refuses(t, config, "add --lost")
+	h.learns(t, memberstart.Cluster{Endpoints: members, Listed: true})
 	dryRunSays(t, config, "To restore exactly this data")
 	// Two that it has missed could be a quorum.
-	h.learns(t, memberstart.Cluster{Endpoints: append(members, c.addHost(t).url(clientPort))})
+	h.learns(t, memberstart.Cluster{Endpoints: append(members, c.addHost(t).url(clientPort)), Listed: true})
 	refuses(t, config, "add --lost")
 }

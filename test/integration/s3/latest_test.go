@@ -104,3 +104,46 @@ func TestACloneIsToldFromARestoredCluster(t *testing.T) {
 		})
 	}
 }
+
+// R17.14
+func TestACloneDoesNotHideTheOriginal(t *testing.T) {
+	w, began := newWorld(t), yesterdaysHour()
+	key := w.settings[offsite.SigningKey]
+	original := w.serveFor("c1", began, key, key, key)
+	clone := snapshottest.NewHost(w, w.TempDir(), began.Add(40*time.Second))
+	clone.Cluster = "c2"
+	clone.Record()
+	for range 10 {
+		clone.Put("key", "value")
+	}
+	clone.Pass(2)
+	found, err := backup.Find(filepath.Dir(clone.BackUp()))
+	w.check(err)
+	store, err := offsite.Open(w.settings)
+	w.check(err)
+	defer store.Close()
+	_, err = found[0].Upload(w.Context(), store, clone.Node)
+	w.check(err)
+	w.asAdministrator()
+	o := offsite.Options{Identity: w.identity, Settings: WriteSettings(w, w.TempDir(), w.settings)}
+	if r := backupfile.ReachOf(w.Context(), w.root(), o).Rivals; len(r) != 2 || r[0].Location != original.URL || r[0].Revision != 5 {
+		t.Errorf("the rivals are %+v", r)
+	}
+	b, err := backupfile.Open(w.Context(), w.root(), backupfile.Options{At: journal.Target{Revision: 3}, Options: o})
+	w.check(err)
+	b.Close()
+}
+
+// R17.14
+func TestAMisdatedCopyDoesNotReplaceTheJournal(t *testing.T) {
+	for _, cluster := range []string{"c1", "c2"} {
+		t.Run(cluster, func(t *testing.T) {
+			w := newWorld(t)
+			key := w.settings[offsite.SigningKey]
+			w.serveFor("c1", time.Now().Add(-20*time.Minute), key, key)
+			w.serveFor(cluster, time.Now().Add(30*time.Minute))
+			w.asAdministrator()
+			w.opensWith(w.root(), true, "got 4.")
+		})
+	}
+}
