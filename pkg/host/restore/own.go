@@ -44,6 +44,7 @@ func (r *restoring) saveArchive(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	r.archive = archive.Directory
 	// Without the file nothing is known of other hosts.
 	_ = files.ReadJSON(filepath.Join(archive.Directory, start.LatestFile), &r.undone)
 	if _, err := os.Stat(filepath.Join(archive.Member, "snap", "db")); err != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -16,7 +17,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
-	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
 
 // printLoss says what the restored data lack. Each change raises the revision by one.
@@ -67,8 +67,8 @@ func (r *restoring) dataTime() (event string, at time.Time) {
 	if at = slices.MaxFunc([]time.Time{r.ticked, r.last.Created}, time.Time.Compare); r.own && !at.IsZero() {
 		return "This host's member was last seen to make progress", at
 	}
-	if logs, _ := wal.Files(filepath.Dir(r.member)); len(logs) > 0 {
-		if info, err := os.Stat(slices.Max(logs)); err == nil {
+	if logs, _ := fs.Glob(os.DirFS(r.member), "wal/*.wal"); len(logs) > 0 {
+		if info, err := os.Stat(filepath.Join(r.member, slices.Max(logs))); err == nil {
 			return "The data was last written", info.ModTime()
 		}
 	}
@@ -102,7 +102,7 @@ func (r *restoring) printCommand() {
 	case r.own:
 		script, arguments, omitted = "quorum-restore.sh", nil, append(omitted, "identity", "skip-signature")
 	case r.Undo:
-		script, arguments = "undo-restore.sh", []string{filepath.Dir(r.member)}
+		script, arguments = "undo-restore.sh", []string{r.archive}
 	case r.backup.Replayed:
 		arguments = []string{"--revision", strconv.FormatInt(r.contents.Revision, 10), r.Backup}
 	// What was fetched or unpacked is gone by now.

@@ -2,11 +2,14 @@ package restore
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
 func TestRevisionsThatARestoreSkippedAreNotCountedAsLost(t *testing.T) {
@@ -48,6 +51,36 @@ func TestDataAboveTheQuotaIsReported(t *testing.T) {
 		r := restoring{Config: Config{Out: &said, HostFolder: root + "/resources/host"}, size: size}
 		if r.warnOfQuota(t.Context()); strings.Contains(said.String(), "is 8192 MiB") != warns {
 			t.Errorf("for %d bytes: %q", size, &said)
+		}
+	}
+}
+
+func TestThePlanOfAnUndoIsAboutItsArchive(t *testing.T) {
+	for name, member := range map[string]string{"member-removed-archive-1": "", "before-restore-1": "member/"} {
+		archive := filepath.Join(t.TempDir(), name)
+		if err := os.CopyFS(archive, fstest.MapFS{member + "wal/0.wal": {}}); err != nil {
+			t.Fatal(err)
+		}
+		var said strings.Builder
+		r := restoring{Config: Config{Out: &said, Undo: true, Backup: archive}, member: start.ReadArchive(archive).Member}
+		if r.saveArchive(t.Context()) == nil {
+			t.Fatal("an archive without a database was copied")
+		}
+		r.printCommand()
+		if _, at := r.dataTime(); at.IsZero() || !strings.HasSuffix(said.String(), "undo-restore.sh "+quote(archive)+"\n") {
+			t.Errorf("%s is of %s: %s", name, at, &said)
+		}
+	}
+}
+
+func TestPatienceGrowsWithTheDatabase(t *testing.T) {
+	data := t.TempDir()
+	if err := os.CopyFS(data, fstest.MapFS{"member/snap/db": {}}); err != nil {
+		t.Fatal(err)
+	}
+	for size, want := range map[int64]time.Duration{0: 30 * time.Minute, 600 << 20: 34 * time.Minute} {
+		if err := os.Truncate(start.DatabaseIn(data), size); err != nil || patienceFor(data) != want {
+			t.Errorf("%d bytes get %s: %v", size, patienceFor(data), err)
 		}
 	}
 }

@@ -95,8 +95,8 @@ type restoring struct {
 	withoutData []string
 	// predecessor is set on the first host of a rebuild.
 	predecessor *backupfile.Predecessor
-	// member is the directory that was copied in place of a backup.
-	member string
+	// member is the directory that was copied in place of a backup, and archive the one that an undo has taken it from.
+	member, archive string
 	// bundles are the backup's ConfigMaps with CAs, by key, and configMaps is the prefix of those keys.
 	bundles    map[string]string
 	configMaps string
