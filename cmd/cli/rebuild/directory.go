@@ -83,7 +83,7 @@ func (p *Parts) nextRecord(directory string, first net.IP, now time.Time) (recor
 		p.latestCluster, p.clusters = m.Cluster, append(p.clusters, m.Cluster)
 	}
 	p.addLater(now)
-	r.Highest = max(restore.RebuildRevision(max(r.Highest, p.highest), now), p.contents.Revision+restore.Margin)
+	r.Highest = max(restore.RebuildRevision(max(r.Highest, p.highest), now), max(p.highest, p.contents.Revision)+restore.Margin)
 	r.Made, r.Revision, r.UID, r.Arbiters = now.UTC(), p.contents.Revision, p.contents.SystemUID, p.arbiters
 	// A host that was prepared earlier may have been restored, so it counts as an old one.
 	r.Hosts, r.Clusters = sortedSet(r.Hosts, r.First, p.hosts), sortedSet(r.Clusters, p.clusters)
