@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -13,6 +12,9 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 )
+
+// maxWatchResponse is also the most that a frame of the journal holds.
+const maxWatchResponse = 256 << 20
 
 // Compacted is the error of a watch that asks for revisions before this one, which the member no longer has.
 type Compacted int64
@@ -55,29 +57,24 @@ func (f Follower) Changes(ctx context.Context, cluster uint64, from int64, visit
 		return err
 	}
 	defer conn.Close()
-	var events []*mvccpb.Event
-	request := &pb.WatchCreateRequest{Key: []byte{0}, RangeEnd: []byte{0}, StartRevision: from, Fragment: true}
+	// It asks for no fragments: the time that etcd takes to cut them grows with the square of the number of events.
+	request := &pb.WatchCreateRequest{Key: []byte{0}, RangeEnd: []byte{0}, StartRevision: from}
 	return conn.watch(ctx, request, func(answer *pb.WatchResponse) error {
 		if answer.Header.GetClusterId() != cluster {
 			return errors.New("the member now belongs to another cluster")
 		}
+		first := 0
 		for i, e := range answer.Events {
-			if len(events) > 0 && events[0].Kv.ModRevision != e.Kv.ModRevision {
-				if err := visit(events); err != nil {
-					return err
-				}
-				events = nil
+			if i+1 < len(answer.Events) && answer.Events[i+1].Kv.ModRevision == e.Kv.ModRevision {
+				continue
 			}
-			// Only a fragment can end within a revision.
-			if events = append(events, e); i == len(answer.Events)-1 && !answer.Fragment {
-				whole := events
-				events = nil
-				return visit(whole)
+			if err := visit(answer.Events[first : i+1]); err != nil {
+				return err
 			}
+			first = i + 1
 		}
 		return nil
-		// A fragment is as large as the largest request that etcd accepts.
-	}, grpc.MaxCallRecvMsgSize(math.MaxInt32))
+	}, grpc.MaxCallRecvMsgSize(maxWatchResponse))
 }
 
 // LeaseTTL returns the seconds that a lease was granted; 0 if it is gone.

@@ -116,12 +116,14 @@ func (k *keeper) start(ctx context.Context, r *recorder) (stop func()) {
 		client := etcdclient.New(etcdclient.Config{TLS: k.TLS})
 		defer client.Close()
 		for ctx.Err() == nil {
-			err := client.Follow(ctx, k.Endpoint, r.record)
+			err := client.Follow(ctx, k.Endpoint, func(ctx context.Context, member etcdclient.Follower) error {
+				return r.record(ctx, member)
+			})
 			if _, compacted := errors.AsType[etcdclient.Compacted](err); !compacted {
 				k.mu.Lock()
 				k.failure = err
 				k.mu.Unlock()
-				sleep(ctx, time.Second)
+				sleep(ctx, r.backoff())
 			}
 		}
 	})
@@ -145,27 +147,29 @@ func (k *keeper) upkeep(ctx context.Context) (bool, error) {
 	// deleted for room while the member is in doubt: the journal may have the only copy of the last changes.
 	_, used := segmentFiles(k.folder)
 	room := decide.JournalRoom(s)
-	keep := room
-	if room < used && (!k.shrinks || k.isRestoring(k.folder) || files.Exists(filepath.Join(k.folder, trialFolder)) || k.inDoubt(ctx)) {
+	keep, restoring := room, room < used && k.isRestoring(k.folder)
+	if room < used && (!k.shrinks || restoring || files.Exists(filepath.Join(k.folder, trialFolder)) || k.inDoubt(ctx)) {
 		keep = math.MaxInt64
 	}
 	k.shrinks = room < used
+	// A restore can wait at its prompt for hours, while the cluster goes on writing.
+	records := keep > 0 && !restoring
 	deleted, err := k.prune(keep, decide.JournalBegins(s), s.Now)
 	if deleted.After(backedUp) {
 		k.tight = s.Now
 	}
 	finding := reason.Finding{Reason: reason.JournalCurrent}
-	if keep == 0 || s.Now.Sub(k.tight).Abs() < 2*decide.Every {
+	if !records || s.Now.Sub(k.tight).Abs() < 2*decide.Every {
 		finding.Reason = reason.JournalWaitsForRoom
 	}
 	recorded, coverage, _ := coverageOf(k.folder, backups, s.Now)
 	outcome := say(finding, nil)
-	if keep > 0 && s.Now.Sub(recorded) > decide.JournalLag && s.Now.Sub(k.began) > decide.JournalLag {
+	if records && s.Now.Sub(recorded) > decide.JournalLag && s.Now.Sub(k.began) > decide.JournalLag {
 		k.mu.Lock()
 		outcome = say(reason.Finding{Reason: reason.JournalLate}, k.failure)
 		k.mu.Unlock()
 	}
-	return keep > 0, errors.Join(err, k.updateStatus(ctx, k.folder, func(s *Status) {
+	return records, errors.Join(err, k.updateStatus(ctx, k.folder, func(s *Status) {
 		if s.Journal.Reason != outcome.Reason {
 			k.logger().Info(outcome.Message, "reason", outcome.Reason)
 		}

@@ -136,11 +136,12 @@ func TestTheJournalReachesBackADayAndGivesWayToBackups(t *testing.T) {
 	_ = os.Chtimes(filepath.Join(j.Directory, journal.Directory, newest.Name()), newest.ModTime(), newest.ModTime())
 	j.upkeep(reason.JournalWaitsForRoom)
 	j.keeper.DiskBytes = 10 << 20
-	// A restore may need the rest, and takes room only for a while.
+	// A restore may need the rest, so nothing is deleted, and nothing is added.
 	lock, err := lockDownload(j.Directory)
 	for range 2 {
-		if hasRoom, _ := j.keeper.upkeep(t.Context()); !hasRoom || err != nil {
-			t.Errorf("during a restore: %v, %v", hasRoom, err)
+		j.upkeep(reason.JournalWaitsForRoom)
+		if later, _ := segmentFiles(j.Directory); len(later) == 0 || err != nil {
+			t.Errorf("during a restore: %d segments, %v", len(later), err)
 		}
 	}
 	_ = lock.Close()

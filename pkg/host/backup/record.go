@@ -27,9 +27,6 @@ const (
 	tickLead = 100 * time.Millisecond
 	// A segment is sealed after segmentTime or segmentBytes, and a frame is written early at frameBytes.
 	segmentTime, segmentBytes, frameBytes = 5 * time.Minute, 32 << 20, 1 << 20
-	// maxBehind is how many revisions are asked for after an interruption. For each thousand, etcd reads all that follow,
-	// and its writes wait meanwhile. So the journal rather has a gap.
-	maxBehind = 20_000
 	// lookBack is how many revisions a new journal begins with, so that it has that of a backup which is being made.
 	lookBack = 1000
 	// watchTimeout is how long a revision that the member has may take to arrive.
@@ -37,6 +34,14 @@ const (
 )
 
 var errDiverged = errors.New("etcd has another history than the journal, under the same cluster ID")
+
+// follower is an etcdclient.Follower.
+type follower interface {
+	Revision(ctx context.Context) (cluster uint64, revision int64, err error)
+	Changes(ctx context.Context, cluster uint64, from int64, visit func([]*mvccpb.Event) error) error
+	LeaseTTL(ctx context.Context, id int64) (int64, error)
+	Hash(ctx context.Context, revision int64) (etcdclient.Hash, error)
+}
 
 // recorder writes the journal of this host's member (rule R16.8).
 type recorder struct {
@@ -46,8 +51,10 @@ type recorder struct {
 	cluster string
 	// last is the last revision on the disk, and added the last that the writer has. Without rows, there is none.
 	last, added journal.Revision
-	// compacted is the earliest revision that etcd was found to have.
-	compacted int64
+	// earliest is the first revision that may be asked for. Those before it were compacted, or were given up.
+	earliest int64
+	// failures counts the attempts since the last tick that have failed although the member answered.
+	failures int
 	// announced is the last compaction that was seen. unmarked is the one before, until its hash was asked for.
 	announced, unmarked int64
 
@@ -78,12 +85,24 @@ func eventOf(events []*mvccpb.Event) event {
 }
 
 // record follows the member until ctx ends or something fails. Its error is never nil.
-func (r *recorder) record(ctx context.Context, member etcdclient.Follower) error {
+func (r *recorder) record(ctx context.Context, member follower) error {
 	id, current, err := member.Revision(ctx)
 	if err != nil {
 		return err
 	}
-	from, err := r.resume(ctx, strconv.FormatUint(id, 16), current)
+	err = r.watch(ctx, member, id, current)
+	if compacted, ok := errors.AsType[etcdclient.Compacted](err); ok {
+		r.earliest = int64(compacted)
+	} else if errors.Is(err, errDiverged) {
+		err = errors.Join(err, r.abandon())
+	} else if _, current, down := member.Revision(ctx); down == nil {
+		r.countFailure(current, err)
+	}
+	return err
+}
+
+func (r *recorder) watch(ctx context.Context, member follower, id uint64, current int64) error {
+	from, err := r.resume(ctx, member, id, current)
 	if err != nil {
 		return err
 	}
@@ -97,6 +116,9 @@ func (r *recorder) record(ctx context.Context, member etcdclient.Follower) error
 			select {
 			case changes <- eventOf(events):
 				return nil
+			case <-time.After(watchTimeout):
+				// etcd would later read all that the watch has missed, however much that is.
+				return errors.New("the journal's disk does not keep up")
 			case <-ctx.Done():
 				return ctx.Err()
 			}
@@ -114,19 +136,12 @@ func (r *recorder) record(ctx context.Context, member etcdclient.Follower) error
 			err = ctx.Err()
 		}
 	}
-	err = cmp.Or(context.Cause(ctx), err)
-	if compacted, ok := errors.AsType[etcdclient.Compacted](err); ok {
-		r.compacted = int64(compacted)
-	}
-	if errors.Is(err, errDiverged) {
-		err = errors.Join(err, r.abandon())
-	}
-	return err
+	return cmp.Or(context.Cause(ctx), err)
 }
 
 // resume returns the revision to watch from. If it can, that is the last one recorded, to see that it is still the same.
-func (r *recorder) resume(ctx context.Context, cluster string, current int64) (int64, error) {
-	if cluster != r.cluster {
+func (r *recorder) resume(ctx context.Context, member follower, id uint64, current int64) (int64, error) {
+	if cluster := strconv.FormatUint(id, 16); cluster != r.cluster {
 		*r = recorder{Config: r.Config, directory: r.directory, cluster: cluster}
 		var newest journal.Segment
 		all, _ := journal.List(r.directory)
@@ -145,19 +160,28 @@ func (r *recorder) resume(ctx context.Context, cluster string, current int64) (i
 			return 0, err
 		}
 	}
-	if r.last.Number > 0 && (r.last.Number < r.compacted || current-r.last.Number > maxBehind) {
-		r.logger().Warn("the journal has a gap", "after", r.last.Number, "compacted", r.compacted, "revision", current)
+	// The first revision of a cluster has no rows.
+	anew := max(2, min(r.earliest, current+1), current-lookBack)
+	wanted := r.last.Number
+	if wanted == 0 || wanted < r.earliest || current-wanted > maxBehind {
+		wanted = anew
+	}
+	from, err := r.catchUpFrom(ctx, member, id, wanted, current)
+	if err != nil || from == r.last.Number {
+		return from, err
+	}
+	if r.last.Number > 0 {
+		r.logger().Warn("the journal has a gap", "after", r.last.Number, "earliest", from, "revision", current)
 		r.last = journal.Revision{}
 	}
-	// The first revision of a cluster has no rows.
-	return cmp.Or(r.last.Number, max(2, r.compacted, current-lookBack)), nil
+	return max(from, anew), nil
 }
 
 // abandon sets aside the segments of a history that was rolled back by other means than a restore of ours.
 func (r *recorder) abandon() (err error) {
 	r.logger().Warn("etcd's history was rolled back, so the journal begins anew", "after", r.last.Number)
 	r.seal()
-	r.last, r.compacted = journal.Revision{}, 0
+	r.last, r.earliest = journal.Revision{}, 0
 	all, _ := journal.List(r.directory)
 	for _, s := range all {
 		if s.Cluster == r.cluster {
@@ -167,7 +191,7 @@ func (r *recorder) abandon() (err error) {
 	return err
 }
 
-func (r *recorder) add(ctx context.Context, member etcdclient.Follower, c event) (err error) {
+func (r *recorder) add(ctx context.Context, member follower, c event) (err error) {
 	switch {
 	case r.writer != nil && c.Number != r.added.Number+1:
 		return fmt.Errorf("etcd sent revision %d after %d", c.Number, r.added.Number)
@@ -201,7 +225,7 @@ func (r *recorder) add(ctx context.Context, member etcdclient.Follower, c event)
 }
 
 // tick writes a frame that ends with the cluster's present revision.
-func (r *recorder) tick(ctx context.Context, member etcdclient.Follower, changes <-chan event) error {
+func (r *recorder) tick(ctx context.Context, member follower, changes <-chan event) error {
 	began := time.Now()
 	_, current, err := member.Revision(ctx)
 	took, at := time.Since(began), r.Now()
@@ -212,7 +236,7 @@ func (r *recorder) tick(ctx context.Context, member etcdclient.Follower, changes
 		select {
 		case c := <-changes:
 			err = r.add(ctx, member, c)
-		case <-time.After(watchTimeout):
+		case <-time.After(r.timeout()):
 			err = fmt.Errorf("etcd has not sent revision %d", current)
 		case <-ctx.Done():
 			err = ctx.Err()
@@ -277,7 +301,9 @@ func (r *recorder) flush(at time.Time, took time.Duration) error {
 	if err := r.writer.Flush(at, took); err != nil {
 		return err
 	}
-	r.last = r.added
+	if r.last = r.added; !at.IsZero() {
+		r.failures = 0
+	}
 	return nil
 }
 

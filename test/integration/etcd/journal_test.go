@@ -168,7 +168,7 @@ func (r *changer) change(ctx context.Context) {
 	case n < 11:
 		_, _ = r.client.Delete(ctx, key()[:6], clientv3.WithPrefix())
 	case n < 13:
-		// Several of these make a watch send fragments after an interruption.
+		// Several of these make a large response after an interruption.
 		_, _ = r.client.Put(ctx, "large", strings.Repeat(key(), 100_000))
 	case n < 25:
 		_, _ = r.client.Delete(ctx, key())
@@ -475,4 +475,28 @@ func TestTheRecorderAsksForNoHashThatEtcdWouldCompute(t *testing.T) {
 		}
 		return nil
 	}))
+}
+
+// R16.8: `etcdctl del --prefix` is one revision, however many keys it deletes.
+func TestAMassDeletionLeavesNoGap(t *testing.T) {
+	c := start(t, etcdclienttest.Options{Voters: 1})
+	h := c.hosts[0]
+	client := c.client(t, h)
+	c.put(t, h, 0, 1)
+	c.record(t, h)
+	for batch := range 1600 {
+		var puts []clientv3.Op
+		for i := range 125 {
+			puts = append(puts, clientv3.OpPut(fmt.Sprintf("/kubernetes.io/events/shop/web-%016x.%016x", batch, i), "v"))
+		}
+		_, err := client.Txn(t.Context()).Then(puts...).Commit()
+		must(t, err)
+	}
+	deleted, err := client.Delete(t.Context(), "/kubernetes.io/events/", clientv3.WithPrefix())
+	must(t, err)
+	c.put(t, h, 1, 2)
+	c.recorded(t, h, deleted.Header.Revision+1, time.Time{})
+	if stretches := journal.Stretches(h.segments()); len(stretches) != 1 {
+		t.Errorf("%+v", stretches)
+	}
 }
