@@ -463,6 +463,7 @@ const (
 	JournalLate         Reason = "JournalLate"
 	JournalGap          Reason = "JournalGap"
 	JournalWaitsForRoom Reason = "JournalWaitsForRoom"
+	JournalShort        Reason = "JournalShort"
 	JournalDiffers      Reason = "JournalDiffers"
 	JournalNotOffsite   Reason = "JournalNotOffsite"
 
@@ -1510,9 +1511,12 @@ var Entries = []Entry{
 		Message: "no host's journal can restore the time from {subject} to the next backup",
 		Unblock: "hosts take that backup within ten minutes, and this is reported for an hour; the log of the etcd-backup container has the cause"},
 	{Reason: JournalWaitsForRoom, Rule: R16_8, Group: "Backups",
-		Message: "the backups leave too little room for the journal to reach from one to the next",
-		Unblock: "free space, mount a larger disk at /var/lib/etcd-auto-backup, or switch the journal off with " +
+		Message: "the disk has too little room for the journal to reach from one backup to the next",
+		Unblock: "free space if the disk is nearly full, mount a larger one at /var/lib/etcd-auto-backup, or switch the journal off with " +
 			"`oc annotate --overwrite etcd cluster etcd.openshift.io/journal=false`"},
+	{Reason: JournalShort, Rule: R16_8, Group: "Backups",
+		Message: "at this database size and write rate, the journal at times reaches back only {have} of {need} hours; it needs a disk of {other} GiB",
+		Unblock: "enlarge the disk, or mount one of that size at /var/lib/etcd-auto-backup"},
 	{Reason: JournalDiffers, Rule: R16_8, Group: "Backups",
 		Message: "the journal does not lead from backup {subject} to backup {other}",
 		Unblock: "use the journal of another host for that time, and check this host's disk; the next daily check may clear this"},
