@@ -35,6 +35,10 @@ type Backup struct {
 	Cluster string
 	// LacksKeys: it has objects whose encryption keys are not in it.
 	LacksKeys bool
+	// Journaled: the journal has its revision, so a replay can begin with it.
+	Journaled bool
+	// JournalRate is how many bytes of journal each hour after it takes; 0 if that is unknown.
+	JournalRate int64
 }
 
 // Member is what a member reports about its data.

@@ -15,16 +15,18 @@ const (
 	JournalLag = time.Minute
 	// GapReported is how long after its end a gap is reported.
 	GapReported = time.Hour
+	// jointShare is the part of the disk that backups and journal may take together: a fifth.
+	jointShare = 5
 	// anchorInterval is the least time between a backup and the next one that a gap makes due.
 	anchorInterval = 10 * time.Minute
 	// leastJournal is the room without which none is begun.
 	leastJournal = 4 << 20
 )
 
-// JournalRoom returns how many bytes the journal may take: what the backups leave of their share, and of the free space
-// that they need. Disk.Free includes what the journal has now. With 0, nothing is recorded.
+// JournalRoom returns how many bytes the journal may take: what the backups leave of a fifth of the disk, and of the
+// free space that they need. Disk.Free includes what the journal has now. With 0, nothing is recorded.
 func JournalRoom(s Situation) int64 {
-	room := min(s.Disk.Bytes/Share-bytesOf(s.Backups), s.Disk.Free-s.Needs(1))
+	room := min(s.Disk.Bytes/jointShare-bytesOf(s.Backups), s.Disk.Free-s.Needs(1))
 	if room < leastJournal {
 		return 0
 	}

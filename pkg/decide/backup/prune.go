@@ -13,8 +13,10 @@ import (
 // restored in a trial is deleted only if there is no room for two (invariant I14). A finding says that the new one alone takes more
 // space than all backups may.
 //
-// The older the backups, the wider apart they are. With room for ten they reach back five days, with room for all eleven.
+// The older the backups, the wider apart they are. With room for ten they reach back five days, with room for all eleven. Up to
+// two more stay for the journal, in its room.
 func Prune(now time.Time, backups []Backup, made string, disk Disk, database int64) (gone []string, tight reason.Finding) {
+	before := Situation{Now: now, Backups: backups, Disk: disk, Database: database}
 	used := bytesOf(backups)
 	kept := slices.Clone(backups)
 	slices.SortFunc(kept, func(a, b Backup) int { return b.Time.Compare(a.Time) })
@@ -39,7 +41,7 @@ func Prune(now time.Time, backups []Backup, made string, disk Disk, database int
 	if used > disk.Bytes/Share {
 		tight = reason.Finding{Reason: reason.BackupExceedsShare, Subject: made, Have: mebibytes(used), Need: mebibytes(disk.Bytes / Share)}
 	}
-	return gone, tight
+	return before.keepJournalBases(kept, gone, made), tight
 }
 
 // Retain returns the names of a schedule's backups to delete after a new one was made. It picks the oldest until both limits, most

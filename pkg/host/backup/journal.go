@@ -162,6 +162,11 @@ func (k *keeper) upkeep(ctx context.Context) (bool, error) {
 	if !records || s.Now.Sub(k.tight).Abs() < 2*decide.Every {
 		finding.Reason = reason.JournalWaitsForRoom
 	}
+	if short := decide.JournalReach(s); short.Reason != "" && finding.Reason == reason.JournalCurrent {
+		finding = short
+	} else if short.Reason != "" {
+		finding.Remedy = "give /var/lib/etcd-auto-backup a disk of " + short.Other + " GiB"
+	}
 	recorded, coverage, _ := coverageOf(k.folder, backups, s.Now)
 	outcome := say(finding, nil)
 	if records && s.Now.Sub(recorded) > decide.JournalLag && s.Now.Sub(k.began) > decide.JournalLag {
@@ -187,6 +192,19 @@ func segmentFiles(folder string) (all []os.FileInfo, bytes int64) {
 	}
 	slices.SortStableFunc(all, func(a, b os.FileInfo) int { return a.ModTime().Compare(b.ModTime()) })
 	return all, bytes
+}
+
+// hourlyBytes returns how fast a journal grows; 0 while it is too short to tell a burst from the rule.
+func hourlyBytes(segments []journal.Segment) int64 {
+	var bytes int64
+	var recorded time.Duration
+	for _, s := range segments {
+		bytes, recorded = bytes+s.Bytes, recorded+s.To.Sub(s.From)
+	}
+	if recorded < decide.Every/2 {
+		return 0
+	}
+	return int64(float64(bytes) / recorded.Hours())
 }
 
 // prune deletes the oldest files until the rest fits, and returns the time of the last. While the clock is wrong, all seem
@@ -304,6 +322,10 @@ func (j Journal) metrics() (text string) {
 		if !m.at.IsZero() {
 			text += fmt.Sprintf(head+"openshift_etcd_journal_%[1]s %[3]d\n", m.name, m.help, m.at.Unix())
 		}
+	}
+	if !j.Since.IsZero() {
+		text += fmt.Sprintf(head+"openshift_etcd_journal_%[1]s %[3]d\n", "reach_seconds",
+			"How far back this host's journal can restore without a gap", max(j.Recorded.Sub(j.Since), 0)/time.Second)
 	}
 	for i, failure := range j.Failures() {
 		if i == 0 {

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"context"
+	"crypto/rand"
 	"os"
 	"path/filepath"
 	"strings"
@@ -113,7 +114,7 @@ func TestTheJournalReachesBackADayAndGivesWayToBackups(t *testing.T) {
 	}
 	j.Now = j.Now.AddDate(-1, 0, 0)
 
-	if err := os.Truncate(filepath.Join(j.Directory, journal.Directory, all[2].Name()), j.keeper.DiskBytes/10); err != nil {
+	if err := os.Truncate(filepath.Join(j.Directory, journal.Directory, all[2].Name()), j.keeper.DiskBytes/5); err != nil {
 		t.Fatal(err)
 	}
 	_ = os.Chtimes(filepath.Join(j.Directory, journal.Directory, all[2].Name()), all[2].ModTime(), all[2].ModTime())
@@ -132,7 +133,7 @@ func TestTheJournalReachesBackADayAndGivesWayToBackups(t *testing.T) {
 	}
 	// One that cannot reach back to the last backup says so, and asks for no further backups.
 	newest := all[len(all)-2]
-	_ = os.Truncate(filepath.Join(j.Directory, journal.Directory, newest.Name()), j.keeper.DiskBytes/10)
+	_ = os.Truncate(filepath.Join(j.Directory, journal.Directory, newest.Name()), j.keeper.DiskBytes/5)
 	_ = os.Chtimes(filepath.Join(j.Directory, journal.Directory, newest.Name()), newest.ModTime(), newest.ModTime())
 	j.upkeep(reason.JournalWaitsForRoom)
 	j.keeper.DiskBytes = 10 << 20
@@ -197,5 +198,26 @@ func TestAnArchiveWithoutTheAPIServersKeysIsNotRecorded(t *testing.T) {
 	write(t, filepath.Join(r.Kubernetes, "static-pod-resources/kube-apiserver-pod-2/key"), "key")
 	if r.addFiles(); j.Writer.Pending() == 0 {
 		t.Error("the one with the keys was not recorded")
+	}
+}
+
+// R16.8
+func TestAHostReportsItsReachAndWarnsIfThatCannotLast(t *testing.T) {
+	j := newJournaled(t)
+	noise := make([]byte, 1<<20)
+	_, _ = rand.Read(noise)
+	j.Put("a", string(noise))
+	j.Now = j.Now.Add(time.Hour)
+	j.Pass(1)
+	j.upkeep(reason.JournalCurrent)
+	if text := Metrics(j.Directory); !strings.Contains(text, "openshift_etcd_journal_reach_seconds 3602\n") {
+		t.Error(text)
+	}
+	if _, s, err := j.keeper.survey(source{}, j.Directory, ""); err != nil || !s.Backups[0].Journaled {
+		t.Errorf("the journal does not hold its backup: %+v, %v", s, err)
+	}
+	j.keeper.DiskBytes = 30 << 20
+	if got := j.upkeep(reason.JournalShort); !strings.Contains(got.Message, "only 3 of 6 hours; it needs a disk of 10 GiB") {
+		t.Error(got.Message)
 	}
 }

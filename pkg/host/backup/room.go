@@ -6,10 +6,12 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 
 	"golang.org/x/sys/unix"
 
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 )
@@ -128,8 +130,15 @@ func (c Config) survey(from source, folder, proved string) ([]Backup, decide.Sit
 	}
 	s, err := c.situation(from, folder, list(all, proved))
 	// The journal gives way within seconds.
-	_, journal := segmentFiles(folder)
-	s.Disk.Free += journal
+	_, used := segmentFiles(folder)
+	s.Disk.Free += used
+	// A segment that cannot be read leads on from no backup.
+	segments, _ := journal.List(filepath.Join(folder, journal.Directory))
+	stretches, rate := journal.Stretches(segments), hourlyBytes(segments)
+	for i := range s.Backups {
+		has := func(s journal.Stretch) bool { return s.Has(all[i].Manifest.Cluster, all[i].Manifest.Revision) }
+		s.Backups[i].Journaled, s.Backups[i].JournalRate = slices.ContainsFunc(stretches, has), rate
+	}
 	return all, s, err
 }
 

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"strings"
+	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
 
@@ -20,6 +21,7 @@ func (c *controller) journalCondition(nodes []facts.NodeName) operatorv1.Operato
 	var failures []pass.Line
 	var hosts []decide.Coverage
 	var silent []string
+	var since time.Time
 	for _, node := range nodes {
 		reported := c.reported[node].Journal
 		if reported.Recorded.IsZero() {
@@ -27,9 +29,12 @@ func (c *controller) journalCondition(nodes []facts.NodeName) operatorv1.Operato
 		}
 		hosts = append(hosts, reported.Coverage)
 		// A host that no longer answers or reports.
-		if reported.Reason == reason.JournalCurrent && !reported.Recorded.IsZero() && c.asked.Sub(reported.Recorded) > 2*decide.JournalLag {
+		records := reported.Reason == reason.JournalCurrent || reported.Reason == reason.JournalShort
+		if records && !reported.Recorded.IsZero() && c.asked.Sub(reported.Recorded) > 2*decide.JournalLag {
 			late := reason.Finding{Reason: reason.JournalLate}
 			reported.Outcome = backup.Outcome{Reason: late.Reason, Message: late.Message(), Remedy: late.Unblock()}
+		} else if records && reported.Since.Before(reported.Recorded) && !reported.Since.IsZero() && (since.IsZero() || reported.Since.Before(since)) {
+			since = reported.Since
 		}
 		for _, failure := range reported.Failures() {
 			failures = append(failures, lineOf(string(node), failure))
@@ -49,6 +54,9 @@ func (c *controller) journalCondition(nodes []facts.NodeName) operatorv1.Operato
 	default:
 		condition.Status, condition.Reason = operatorv1.ConditionUnknown, "NoJournal"
 		condition.Message = "these nodes report no journal, because it is switched off or has not begun yet: " + strings.Join(silent, ", ")
+	}
+	if !since.IsZero() {
+		condition.Message += "\nthe longest journal without a gap reaches back to " + since.UTC().Format(time.RFC3339)
 	}
 	return condition
 }

@@ -29,7 +29,7 @@ func TestALagOfOneJournalOrAGapInAllIsReported(t *testing.T) {
 		h.after(pace)
 	}
 	report([2]time.Duration{50, 40}, [2]time.Duration{35, 25}, [2]time.Duration{20, 10})
-	h.want(journalCurrent, operatorv1.ConditionTrue, "")
+	h.want(journalCurrent, operatorv1.ConditionTrue, "", "reaches back to "+h.reported[a.Address().String()].Journal.Since.UTC().Format(time.RFC3339))
 	h.after(2 * pace)
 	h.want(journalCurrent, operatorv1.ConditionFalse, reason.JournalLate, "node-a")
 	report([2]time.Duration{50, 15}, [2]time.Duration{35, 15}, [2]time.Duration{20, 10})

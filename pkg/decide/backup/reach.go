@@ -1,0 +1,124 @@
+package backup
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+)
+
+// A replay begins with a backup, its base. To reach back N hours at all times, a host keeps two bases: the newest that is
+// N hours old, and the next one, which takes over when it is that old itself. So the journal has up to 2N-1 hours.
+const (
+	journalBases = 2
+	// targetHours is the reach below which a host warns.
+	targetHours = 6
+	keptHours   = int64(JournalKept / time.Hour)
+)
+
+// JournalReach returns JournalShort, with the disk size that would cure it, if the journal cannot always reach back six
+// hours at its present rate; otherwise the zero Finding.
+func JournalReach(s Situation) reason.Finding {
+	const gib, step = 1 << 30, 10 << 30
+	hours := s.reachHours()
+	if hours >= targetHours {
+		return reason.Finding{}
+	}
+	// A larger disk also keeps the proved backup and the one from before an upgrade.
+	for s.reachBeside(3) < targetHours {
+		more := step - s.Disk.Bytes%step
+		s.Disk.Bytes, s.Disk.Free = s.Disk.Bytes+more, s.Disk.Free+more
+	}
+	return reason.Finding{Reason: reason.JournalShort, Have: int(hours), Need: targetHours, Other: strconv.FormatInt(s.Disk.Bytes/gib, 10)}
+}
+
+// jointRoom is what backups and journal may take together.
+func (s Situation) jointRoom() int64 {
+	return min(s.Disk.Bytes/jointShare, s.Disk.Free+bytesOf(s.Backups)-s.Needs(2))
+}
+
+// fitting returns the size of the newest backup, and how many of that size Prune keeps without a journal.
+func (s Situation) fitting() (size, count int64) {
+	size = max(slices.MaxFunc(s.Backups, func(a, b Backup) int { return a.Time.Compare(b.Time) }).Bytes, 1)
+	return size, min(max(min(s.Disk.Bytes/Share, s.jointRoom())/size, 1), Most)
+}
+
+// reachHours returns how far back the journal can reach at all times, once the backups have filled their share.
+func (s Situation) reachHours() int64 {
+	beforeUpgrade := BeforeUpgrade(s.Backups).Name
+	return s.reachBeside(1 + facts.Count(s.Backups, func(b Backup) bool { return b.Proved || b.Name == beforeUpgrade }))
+}
+
+// reachBeside is reachHours with so many backups that do not give way to a base, such as the newest.
+func (s Situation) reachBeside(special int) int64 {
+	var rate int64
+	for _, b := range s.Backups {
+		rate = max(rate, b.JournalRate)
+	}
+	if rate == 0 {
+		return keptHours
+	}
+	size, fit := s.fitting()
+	count := min(fit+journalBases, Most)
+	if fit < Enough {
+		count = max(fit, min(fit, int64(special))+journalBases)
+	}
+	hours := max(s.jointRoom()-count*size, 0) / rate
+	return min((hours+1)/2, keptHours)
+}
+
+// age is in whole hours. Backups are not made to the second, so it allows a few minutes.
+func (s Situation) age(b Backup) int64 { return int64((s.Now.Sub(b.Time) + 5*time.Minute) / time.Hour) }
+
+// bases returns the backups of one cluster that the journal needs, the newer one first.
+func (s Situation) bases(made Backup) []Backup {
+	hours := s.reachHours()
+	if hours == 0 {
+		// There may still be room for one base, which then stays as long as its journal fits.
+		hours = keptHours
+	}
+	var next, first Backup
+	for _, b := range s.Backups {
+		switch {
+		case !b.Journaled, b.Time.After(s.Now), b.Cluster != made.Cluster, b.LacksKeys && !made.LacksKeys:
+		case s.age(b) >= hours && b.Time.After(first.Time):
+			first = b
+		case s.age(b) < hours && (next.Name == "" || b.Time.Before(next.Time)):
+			next = b
+		}
+	}
+	return []Backup{next, first}
+}
+
+// keepJournalBases takes the bases off the list of backups to delete, if they fit with their journal. Where the backups are
+// too few to reach back a day anyway, or as many as are allowed, an ordinary one goes instead.
+func (s Situation) keepJournalBases(kept []Backup, gone []string, made string) []string {
+	newest := slices.IndexFunc(kept, func(b Backup) bool { return b.Name == made })
+	if newest < 0 {
+		return gone
+	}
+	bases := s.bases(kept[newest])
+	special := []string{made, BeforeUpgrade(kept).Name, lastComplete(kept, made), bases[0].Name, bases[1].Name}
+	_, fit := s.fitting()
+	for _, base := range bases {
+		i := slices.Index(gone, base.Name)
+		if i < 0 {
+			continue
+		}
+		var instead Backup
+		ordinary := slices.DeleteFunc(slices.Clone(kept), func(b Backup) bool { return b.Proved || slices.Contains(special, b.Name) })
+		if len(ordinary) > 0 && (fit < Enough || len(kept) >= Most) {
+			instead = ordinary[leastMissed(ordinary, made)]
+		}
+		if bytesOf(kept)-instead.Bytes+base.Bytes+(s.age(base)+1)*base.JournalRate > s.jointRoom() {
+			continue
+		}
+		kept = append(slices.DeleteFunc(kept, func(b Backup) bool { return b.Name == instead.Name }), base)
+		if gone = slices.Delete(gone, i, i+1); instead.Name != "" {
+			gone = append(gone, instead.Name)
+		}
+	}
+	return gone
+}
