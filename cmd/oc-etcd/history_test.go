@@ -16,7 +16,6 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
-	"github.com/openshift/cluster-etcd-operator/internal/database"
 	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
@@ -113,7 +112,7 @@ func TestANamespaceThatNoBackupHasComesBack(t *testing.T) {
 	s.delete()
 	s.BackUp()
 	s.Pass(3)
-	s.wants("recover -n shop --before-deletion", 0, "kind: Namespace", "tea: two", "deletion of namespaces/shop began", "minute before.*configmaps/early.*secrets/token", "!deletionTimestamp")
+	s.wants("recover -n shop --before-deletion", 0, "kind: Namespace", "tea: two", "deletion of namespaces/shop began", "(?s)at the same time.*configmaps/early, secrets/token", "!deletionTimestamp")
 	s.wants("recover -n shop --before-deletion cm/prices", 0, "tea: two", "deletion of namespaces/shop")
 	s.wants("recover -n shop --before-deletion cm/early", 0, "tea: x", "deletion of configmaps/early")
 	s.wants("recover -n shop --at "+first, 0, "tea: one", "acknowledged before 2026-03-01T12:00:03.899Z, and none that began after 2026-03-01T12:00:03.900Z")
@@ -252,12 +251,20 @@ func TestHistoryHidesSecretsAndDecryptsWithALaterKey(t *testing.T) {
 	s.wants("history -n shop secret/login --diff", 0, `-  password: \(hidden value 1\)`, `\+  password: \(hidden value 3\)`, "!b2xk", "!bmV3")
 	s.wants("history -n shop secret/login --diff --secrets", 0, "-  password: b2xk", `\+  password: bmV3`)
 	s.wants("recover -n shop secret/login --at latest", 0, "password: bmV3")
+	value, err := keyspace.Encrypt("aescbc", "2", secret, []byte(pricesKey), []byte(pricesOf("one")))
+	check(t, err)
+	s.Put(pricesKey, string(value))
+	s.Pass(1)
+	s.wants("history -n shop cm/prices --diff", 0, `tea: \(hidden`)
+	s.wants("recover -n shop --at latest", 0, "tea: one", "confidential.*configmaps/prices")
 }
 
 func TestWrongUsageOfTheJournalIsRefused(t *testing.T) {
 	for _, arguments := range []string{
 		"recover -n shop --at 14:03", "recover -n shop --at=", "recover -n shop --at 1m --revision 5", "recover -n shop --at 1m --before-deletion",
 		"recover -n shop --revision 0", "recover -n shop --before-deletion --from=", "recover --before-deletion nodes",
+		"recover --deletion 5", "recover --deletion 6-5", "recover --deletion 5-6 cm", "recover -n shop --at 1m --since 1h",
+		"deleted shop", "deleted --from=", "deleted --since 1m --until 1h",
 		"history", "history cm", "history cm/a cm/b", "history cm/a --from=", "history cm/a --since lunch",
 	} {
 		if status, out, log := runAmong(t, nil, strings.Fields(arguments)...); status != 2 || out != "" {
@@ -343,7 +350,8 @@ func TestTheJournalOfAHostIsReadWhileItGrows(t *testing.T) {
 		runs, err := past.Runs(t.Context(), time.Time{})
 		check(t, err)
 		var last int64
-		if _, err := past.Walk(t.Context(), runs[0], func(c database.Change) error { last = c.Revision; return nil }); err != nil || last != 4+want {
+		prices := keyspace.Query{Values: keyspace.Patterns{keyspace.Parse(pricesKey)}}
+		if _, err := past.Scan(t.Context(), runs[0], prices, func(r keyspace.Record) error { last = r.Revision; return nil }); err != nil || last != 4+want {
 			t.Errorf("read up to revision %d: %v", last, err)
 		}
 	}

@@ -38,7 +38,7 @@ func newRoot(binary string) *cobra.Command {
 These commands change the cluster: replace creates and deletes control-plane Machines, hold and resume set and remove
 an annotation, backup writes to a host's disk, and rebuild --finish lets a new host in and deletes the Nodes of lost
 ones. The others only read: explain, preflight and backups from the cluster, diff and verify from a backup, and
-recover and history from either.`,
+deleted, recover and history from either.`,
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: name},
 	}
 	connection := new(command.Connection)
@@ -50,6 +50,7 @@ recover and history from either.`,
 		backupcmd.NewTake(connection),
 		holdcmd.NewHold(connection),
 		holdcmd.NewResume(connection),
+		deletedCommand(connection),
 		recoverCommand(connection),
 		historyCommand(connection),
 		diffCommand(),

@@ -21,15 +21,16 @@ func recoverCommand(connection *command.Connection) *cobra.Command {
 	var at journal.Target
 	var deleted bool
 	var request objects.Request
+	var undo objects.Undo
 	command := &cobra.Command{
-		Use:   "recover (--before-deletion | --at TIME | --from BACKUP) [--namespace NAME] [TYPE[,TYPE...] [NAME...] | TYPE/NAME...]",
+		Use:   "recover (--deletion RANGE | --before-deletion | --at TIME | --from BACKUP) [--namespace NAME] [TYPE[,TYPE...] [NAME...] | TYPE/NAME...]",
 		Short: "Print a namespace, a type or an object as it was, as YAML for oc create",
 		Long: `Print a namespace, a type or an object as it was, as YAML. It never writes to the cluster.
-With --before-deletion, --at or --revision it reads the journal: that of the running cluster, for which it needs permission
-to exec into pods in openshift-etcd, or that in the directory or bucket of --from. Otherwise it reads one backup.
+With --deletion, --before-deletion, --at or --revision it reads the journal: that of the running cluster, for which it needs
+permission to exec into pods in openshift-etcd, or that in the directory or bucket of --from. Otherwise it reads one backup.
 
 Load the output with oc create -f. After a client-side apply, your next deployment would delete the fields that its
-manifests do not have.
+manifests do not have. An object that you name, and that exists at the end of the journal, is printed for oc replace -f.
 
 What controllers make again and what had finished is left out, unless you name it as TYPE/NAME or add --all. The content
 of volumes does not come back, nor do objects that a KMS encrypted. The notes on standard error name each object that
@@ -43,6 +44,11 @@ is left out or loses its status: read them first.` + backupHelp,
 			switch request.Targets, err = objects.ParseTargets(arguments); {
 			case checkFrom(c, from) != nil:
 				return checkFrom(c, from)
+			case undo.First > 0 && (deleted || at != (journal.Target{}) || len(arguments) > 0):
+				return errors.New("--deletion names the objects and the time by itself: only --namespace can narrow it")
+			case undo.First > 0:
+			case !undo.Since.IsZero() && !deleted:
+				return errors.New("--since limits the search of --before-deletion or --deletion; for a moment, use --at")
 			case deleted && at != (journal.Target{}):
 				return errors.New("--before-deletion finds the time by itself: leave out --at or --revision")
 			case from == "" && !deleted && at == (journal.Target{}):
@@ -52,17 +58,25 @@ is left out or loses its status: read them first.` + backupHelp,
 			case request.Namespace == "" && len(arguments) == 0:
 				return errors.New("name a namespace with --namespace, or a cluster-scoped TYPE or TYPE/NAME")
 			case deleted && request.Namespace == "" && request.Targets[0].Name == "":
-				return errors.New("--before-deletion needs what was deleted: a --namespace, or TYPE/NAME")
+				return errors.New("--before-deletion needs what was deleted: a --namespace, or TYPE/NAME; `oc etcd deleted` needs no name")
 			}
 			return nil
 		},
 	}
 	flags := command.Flags()
 	flags.StringVar(&from, "from", "", "the backup, or the directory or s3:// address with backups and their journal")
-	flags.BoolVar(&deleted, "before-deletion", false, "go back to just before the named objects, or else the namespace, were last deleted")
+	flags.BoolVar(&deleted, "before-deletion", false, "undo the last deletion of the named objects or types, or else of the namespace")
+	flags.Func("deletion", "undo the group of deletions with this `RANGE` of revisions, as oc etcd deleted prints it", func(text string) error {
+		_, _ = fmt.Sscanf(text, "%d-%d", &undo.First, &undo.Last)
+		if undo.First < 1 || undo.Last < undo.First || text != fmt.Sprintf("%d-%d", undo.First, undo.Last) {
+			return errors.New("it must be two revisions, such as 5012-5040: copy the command that `oc etcd deleted` prints")
+		}
+		return nil
+	})
+	timeFlag(flags, &undo.Since, "since", "search for deletions from the last backup before this `TIME` (default: the whole journal)")
 	at.AddFlags(flags)
 	flags.StringVarP(&request.Namespace, "namespace", "n", "", "the namespace; leave it out for a cluster-scoped type")
-	flags.BoolVar(&request.Secrets, "secrets", false, "also print the namespace's Secrets, unencrypted")
+	flags.BoolVar(&request.Secrets, "secrets", false, "also print Secrets, and Routes with a private key, unencrypted")
 	flags.BoolVar(&request.All, "all", false, "leave nothing out: also print Secrets, events, and what is generated, finished or deleted")
 	flags.BoolVar(&request.Raw, "raw", false, "print objects as stored, with their status and all metadata; for reading, not for loading")
 	flags.StringVar(&config, "encryption-config", "", "file with the API server's EncryptionConfiguration, for a bare snapshot or database")
@@ -79,12 +93,13 @@ is left out or loses its status: read them first.` + backupHelp,
 					"/etc/kubernetes/static-pod-resources/kube-apiserver-pod-REVISION/%s", config, backupfile.EncryptionFile)
 			}
 		}
-		open := open
-		options.At = at
-		if deleted {
-			open = func(ctx context.Context, location string, options backupfile.Options) (*backupfile.Backup, error) {
-				return openBeforeDeletion(ctx, location, options, request)
-			}
+		if undo.Request = request; deleted || undo.First > 0 || at != (journal.Target{}) {
+			return withJournal(ctx, command, from, options, func(j objects.Journal) error {
+				if j.Keys = given.Keys(); at != (journal.Target{}) {
+					return objects.RecoverAt(ctx, j, at, request, command.OutOrStdout())
+				}
+				return undo.Recover(ctx, j, command.OutOrStdout())
+			})
 		}
 		b, err := open(ctx, from, options)
 		if err != nil {

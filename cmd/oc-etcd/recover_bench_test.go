@@ -41,6 +41,19 @@ func BenchmarkManyKeys(b *testing.B) {
 	}
 }
 
+// BenchmarkAwkwardObjects has three versions of each.
+func BenchmarkAwkwardObjects(b *testing.B) {
+	for name := range awkward("1") {
+		h := snapshottest.NewHost(b, b.TempDir(), time.Now().Add(-time.Hour))
+		h.BackUp()
+		for _, version := range []string{"1", "2", "3"} {
+			h.Put(awkwardWidget(name, awkward(version)[name]))
+			h.Pass(1)
+		}
+		measure(b, h.Directory, "history -n shop --diff widget/"+name+" --from", "recover -n shop --revision 3 widget/"+name+" --from")
+	}
+}
+
 func configMapName(i int) string { return fmt.Sprintf("settings-of-an-application-%09d", i) }
 
 // writeConfigMaps returns the path of a snapshot. Its first revisions go to another key.

@@ -13,5 +13,7 @@
 //	moment.go   makes an ordinary backup of that moment
 //	latest.go   how far the data in a directory or a bucket reaches
 //	rebuild.go  what a rebuild tells the restore on a new host
+//	run.go      reads some keys and the deletions out of a backup and the journal after it
+//	remote.go   has the hosts do that, so that little is transferred
 //	list.go     the list of backups that commands print
 package backupfile

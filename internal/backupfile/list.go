@@ -36,6 +36,8 @@ type List struct {
 	Restorable []journal.Span `json:"restorable,omitempty"`
 	// Segments are those of a host's journal. Merge leaves them out.
 	Segments []journal.Segment `json:"segments,omitempty"`
+	// Scans is the ScanFormat of a host that has send-changes. Merge leaves it out.
+	Scans string `json:"scans,omitempty"`
 	// Problems say what is missing from the list.
 	Problems []string `json:"problems,omitempty"`
 }
@@ -138,10 +140,24 @@ func (l List) Print(to io.Writer, now time.Time) error {
 		from, to := span.Text()
 		fmt.Fprintf(table, "%s\t%s\t%s\n", from, to, escape(span.Location))
 	}
+	if since := l.reach(now); since.Before(now) {
+		fmt.Fprintf(table, "On the hosts, without a gap, it reaches back %s.\n", ago(now.Sub(since)))
+	}
 	for _, problem := range l.Problems {
 		fmt.Fprintln(table, "WARNING:", escape(problem))
 	}
 	return table.Flush()
+}
+
+// reach returns the time since which the hosts' journals together have each second. It is now if none is current.
+func (l List) reach(now time.Time) time.Time {
+	since, slack := now, time.Minute
+	for _, span := range slices.SortedFunc(slices.Values(l.Restorable), func(a, b journal.Span) int { return b.To.Compare(a.To) }) {
+		if !strings.HasPrefix(span.Location, "s3://") && since.Sub(span.To) <= slack && span.From.Before(since) {
+			since, slack = span.From, journal.Tolerance
+		}
+	}
+	return since
 }
 
 func ago(d time.Duration) string {

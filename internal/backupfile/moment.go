@@ -34,14 +34,19 @@ type moment struct {
 // At makes an ordinary backup of a moment. It can be called once, and closing that backup closes p.
 func (p *Past) At(ctx context.Context, target journal.Target) (*Backup, error) {
 	defer p.release()
-	from, to := cmp.Or(target.Time, p.now), cmp.Or(target.Time, time.Now())
-	if b, ok := p.shelf.(bucket); ok && target.Revision > 0 {
-		var err error
-		if from, to, err = b.Around(ctx, target.Revision); err != nil {
-			return nil, err
-		}
+	from, to, err := p.around(ctx, target)
+	if err != nil {
+		return nil, err
 	}
 	return p.result, p.Retry(ctx, func() error { return p.replay(ctx, target, from, to) })
+}
+
+// around returns two times that a target lies between, as far as the shelf needs them.
+func (p *Past) around(ctx context.Context, target journal.Target) (from, to time.Time, err error) {
+	if b, ok := p.shelf.(bucket); ok && target.Revision > 0 {
+		return b.Around(ctx, target.Revision)
+	}
+	return cmp.Or(target.Time, p.now), cmp.Or(target.Time, time.Now()), nil
 }
 
 func (p *Past) replay(ctx context.Context, target journal.Target, from, to time.Time) error {
@@ -58,19 +63,15 @@ func (p *Past) replay(ctx context.Context, target journal.Target, from, to time.
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(l.Backups, func(e Entry) bool { return m.stretch.Has(e.Cluster, e.Revision) && e.Revision <= m.Revision })
-	if i < 0 {
-		return fmt.Errorf("no backup leads to revision %d without a gap in the journal%s", m.Revision, l.restorable())
-	}
-	base, err := p.base(ctx, l.Backups[i])
+	run, err := l.runTo(m)
 	if err != nil {
 		return err
 	}
-	until := m.stretch.To
-	if j := slices.IndexFunc(m.stretch.Segments, func(s journal.Segment) bool { return s.Last >= m.Revision }); !m.stretch.Segments[j].To.IsZero() {
-		until = m.stretch.Segments[j].To
+	base, err := p.base(ctx, run.base)
+	if err != nil {
+		return err
 	}
-	chain, err := p.segments(ctx, m.stretch.Chain(base.Manifest.Revision, m.Revision, until.Add(journal.ProofDelay)))
+	chain, err := p.segments(ctx, proofChain(m.stretch, base.Manifest.Revision, m.Revision))
 	if err != nil {
 		return err
 	}
@@ -79,25 +80,43 @@ func (p *Past) replay(ctx context.Context, target journal.Target, from, to time.
 	if err == nil {
 		err = p.write(ctx, base, replay, m)
 	}
-	if errors.Is(err, journal.ErrDiffers) {
-		err = fmt.Errorf("%w; use the backups and the journal of another host or of the bucket, or choose an earlier time", err)
-	}
 	if err != nil {
-		return err
+		return withRemedy(err)
 	}
+	p.describe(m, base.Manifest.Revision, replay.Proved)
+	return nil
+}
+
+func withRemedy(err error) error {
+	if errors.Is(err, journal.ErrDiffers) {
+		return fmt.Errorf("%w; use the backups and the journal of another host or of the bucket, or choose an earlier time", err)
+	}
+	return err
+}
+
+// proofChain returns the segments from one revision to another, and on to the hash that covers that.
+func proofChain(s journal.Stretch, from, target int64) []journal.Segment {
+	until := s.To
+	if i := slices.IndexFunc(s.Segments, func(s journal.Segment) bool { return s.Last >= target }); i >= 0 {
+		until = cmp.Or(s.Segments[i].To, until)
+	}
+	return s.Chain(from, target, until.Add(journal.ProofDelay))
+}
+
+// describe says what the data of a moment has, and up to which revision that is proved.
+func (p *Past) describe(m moment, base, proved int64) {
 	if !m.Time.IsZero() {
 		fmt.Fprintf(p.log(), "By the clock of %s, the data has every write that was acknowledged before %s, and none that began after %s.\n",
 			escape(m.node), m.Time.Add(-m.Took).Format(milliseconds), m.Time.Add(time.Millisecond-1).Format(milliseconds))
 	}
 	switch {
-	case m.Revision == base.Manifest.Revision:
-	case replay.Proved == m.Revision:
+	case m.Revision == base:
+	case proved == m.Revision:
 		fmt.Fprintln(p.log(), "etcd's own hashes prove all of it.")
 	default:
 		fmt.Fprintf(p.log(), "It is proved up to revision %d. The %d changes after that are intact by their checksums, but the journal has no hash of etcd for them.\n",
-			replay.Proved, m.Revision-replay.Proved)
+			proved, m.Revision-proved)
 	}
-	return nil
 }
 
 // locate finds the revision that a target means. It ignores the journal of clusters that have no backup in the list.
@@ -120,7 +139,7 @@ func (p *Past) locate(ctx context.Context, l List, target journal.Target) (m mom
 			target.Time, among = last.To, []journal.Segment{last}
 		}
 		var in journal.Segment
-		m.Tick, in, err = journal.Choose(among, target.Time, func(near []journal.Segment) ([]journal.Segment, error) { return p.segments(ctx, near) })
+		m.Tick, in, err = journal.Choose(among, target.Time, func(near []journal.Segment) ([]journal.Segment, error) { return p.ticks(ctx, near) })
 		if m.node, m.cluster, asked = in.Node, in.Cluster, target.Time.Format(time.RFC3339); err != nil {
 			return m, err
 		}

@@ -13,11 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/openshift/cluster-etcd-operator/internal/database"
 	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
-	"github.com/openshift/cluster-etcd-operator/internal/progress"
 )
 
 // retained is how far back a bucket is searched unless a time is named. It keeps the journal as long as the copies.
@@ -34,11 +32,13 @@ type Past struct {
 	bases   map[Entry]*Backup
 	// fetched has the local file of each segment. One that has grown since is another.
 	fetched map[journal.Segment]string
-	// broken has the locations of backups and the file names of segments that could not be read.
+	// broken has the locations of backups, the file names of segments and the nodes that could not be read.
 	broken []string
 	warned bool
 	// location is what was opened.
 	location string
+	// checked has the backups that their hosts have checked.
+	checked []Entry
 }
 
 // OpenPast opens a directory, an archive of one, an s3:// address, or for an empty location o.Hosts. The caller closes it.
@@ -94,9 +94,6 @@ func (p *Past) Scratch() (string, error) {
 	return os.MkdirTemp(root, "")
 }
 
-// Ago returns a time before the present. For a bucket that gets no copies any more, that is the time of its last.
-func (p *Past) Ago(d time.Duration) time.Time { return p.now.Add(-d) }
-
 func (p *Past) log() io.Writer { return p.result.options.Progress }
 
 // list returns what the shelf has, and warns once of what it lacks.
@@ -110,9 +107,13 @@ func (p *Past) list(ctx context.Context, from, to time.Time) (List, error) {
 	if p.warned = true; err == nil && len(l.Segments) == 0 {
 		err = errNoJournal
 	}
-	l.Segments = slices.DeleteFunc(l.Segments, func(s journal.Segment) bool { return slices.Contains(p.broken, filepath.Base(s.Path)) })
+	l.Segments = slices.DeleteFunc(l.Segments, func(s journal.Segment) bool {
+		return slices.Contains(p.broken, filepath.Base(s.Path)) || slices.Contains(p.broken, s.Node)
+	})
 	// The backups with their keys come first, from new to old.
-	l.Backups = slices.DeleteFunc(l.Backups, func(e Entry) bool { return e.Stale || slices.Contains(p.broken, e.Node+e.Location) })
+	l.Backups = slices.DeleteFunc(l.Backups, func(e Entry) bool {
+		return e.Stale || slices.Contains(p.broken, e.Node+e.Location) || slices.Contains(p.broken, e.Node)
+	})
 	slices.SortStableFunc(l.Backups, func(a, b Entry) int { return b.Time.Compare(a.Time) })
 	complete := slices.DeleteFunc(slices.Clone(l.Backups), func(e Entry) bool { return e.LacksKeys })
 	l.Backups = append(complete, slices.DeleteFunc(l.Backups, func(e Entry) bool { return !e.LacksKeys })...)
@@ -149,25 +150,33 @@ func (p *Past) segments(ctx context.Context, wanted []journal.Segment) ([]journa
 	return result, nil
 }
 
-// brokenBase is the error of a backup that was fetched, and is not intact.
-type brokenBase struct {
+// unusable is the error of a backup that is not intact, or of a host that has stopped answering.
+type unusable struct {
 	error
-	location string
+	// name is as in Past.broken.
+	name string
 }
 
-// Retry calls do again as long as it fails on a damaged file, which is then left out. Other files give the same result.
+// culprit returns what an error says should be left out; empty for nothing.
+func culprit(err error) string {
+	if u, ok := errors.AsType[unusable](err); ok {
+		return u.name
+	} else if segment, ok := errors.AsType[journal.SegmentError](err); ok && errors.Is(err, journal.ErrDamaged) {
+		return filepath.Base(segment.Path)
+	}
+	return ""
+}
+
+// Retry calls do again as long as it fails on a damaged file or a silent host, which is then left out. Others give the
+// same result.
 func (p *Past) Retry(ctx context.Context, do func() error) error {
 	for {
-		err, name := do(), ""
-		if base, ok := errors.AsType[brokenBase](err); ok {
-			name = base.location
-		} else if segment, ok := errors.AsType[journal.SegmentError](err); ok && errors.Is(err, journal.ErrDamaged) {
-			name = filepath.Base(segment.Path)
-		}
+		err := do()
+		name := culprit(err)
 		if name == "" || ctx.Err() != nil || slices.Contains(p.broken, name) {
 			return err
 		}
-		fmt.Fprintf(p.log(), "WARNING: %s. Trying without that file.\n", escape(err.Error()))
+		fmt.Fprintf(p.log(), "WARNING: %s. Trying without it.\n", escape(err.Error()))
 		p.broken = append(p.broken, name)
 	}
 }
@@ -192,83 +201,22 @@ func (p *Past) base(ctx context.Context, e Entry) (b *Backup, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err = b.Check(ctx, nil); err == nil && (b.Manifest == nil || b.Manifest.Revision != e.Revision || b.Manifest.Cluster != e.Cluster) {
-		err = fmt.Errorf("%s is not the backup of revision %d that was listed", escape(e.Location), e.Revision)
-	}
-	if err != nil {
-		return nil, brokenBase{err, e.Node + e.Location}
+	if err := b.checkAs(ctx, e); err != nil {
+		return nil, err
 	}
 	p.bases[e] = b
 	return b, nil
 }
 
-// Run is a backup, and the journal from it to the next gap or to the present.
-type Run struct {
-	// From is the time of the backup, and To that of the last tick.
-	From, To time.Time
-
-	base  Entry
-	chain []journal.Segment
-}
-
-// Runs returns those that reach from a time to the present, from old to new. There is a gap or a restore between two.
-// The zero time means as far back as hosts keep the journal.
-func (p *Past) Runs(ctx context.Context, since time.Time) (all []Run, err error) {
-	l, err := p.list(ctx, cmp.Or(since, p.Ago(retained)), time.Now())
+func (b *Backup) checkAs(ctx context.Context, e Entry) error {
+	_, err := b.Check(ctx, nil)
+	if err == nil && (b.Manifest == nil || b.Manifest.Revision != e.Revision || b.Manifest.Cluster != e.Cluster) {
+		err = fmt.Errorf("%s is not the backup of revision %d that was listed", escape(e.Location), e.Revision)
+	}
 	if err != nil {
-		return nil, err
+		return unusable{err, e.Node + e.Location}
 	}
-	for _, stretch := range journal.Stretches(l.Segments) {
-		var base Entry
-		for _, e := range l.Backups {
-			if stretch.Has(e.Cluster, e.Revision) && (base.Location == "" || base.Time.After(since) && e.LacksKeys == base.LacksKeys) {
-				base = e
-			}
-		}
-		if base.Location != "" && stretch.To.After(since) {
-			all = append(all, Run{base.Time, stretch.To, base, stretch.Chain(base.Revision, stretch.Last, stretch.To)})
-		}
-	}
-	if len(all) == 0 {
-		return nil, fmt.Errorf("the journal of that time continues no backup%s", l.restorable())
-	}
-	return all, nil
-}
-
-// Walk visits the changes of a run, those of its backup first. It returns the keys that the API server had meanwhile.
-func (p *Past) Walk(ctx context.Context, r Run, visit keyspace.Visitor) (keys []Key, err error) {
-	b, err := p.base(ctx, r.base)
-	if err != nil {
-		return nil, err
-	}
-	chain, err := p.segments(ctx, r.chain)
-	if err != nil {
-		return nil, err
-	}
-	// Objects whose key is missing are reported.
-	archived, _ := b.Encryption()
-	step := progress.Count(p.log(), "reading changes")
-	defer step.Stop()
-	err = journal.Walk(ctx, b.Database, chain, journal.Visitor{
-		Row: func(row journal.Row) error {
-			c, err := database.ParseChange(row.Key, row.Value)
-			if step.Add(1); err != nil || len(c.Key) == 0 {
-				return err
-			}
-			if row.Revision > r.base.Revision {
-				c.Since, c.Time = cmp.Or(row.Since, r.From), cmp.Or(row.Tick.Time, r.To)
-			}
-			return visit(c)
-		},
-		Files: func(content []byte) {
-			later := Backup{Found: Found{Directory: b.scratch, Archive: "later.tar.gz", name: "later"}}
-			if os.WriteFile(filepath.Join(later.Directory, later.Archive), content, 0o600) == nil {
-				e, _ := later.Encryption()
-				archived.Add(e)
-			}
-		},
-	})
-	return archived.Keys(), err
+	return nil
 }
 
 // restorable ends a refusal with the times that would work.

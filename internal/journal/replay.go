@@ -25,7 +25,7 @@ const alive = math.MaxUint32
 type Replay struct {
 	// Tick is the first one that has the revision; zero if that is the snapshot's own.
 	Tick Tick
-	// Proved is the revision up to which etcd's hashes cover the state. They were compared once Write or Digest has returned.
+	// Proved is the revision up to which etcd's hashes cover the state. They were compared once Check, Write or Digest has returned.
 	Proved int64
 	// Keys counts the keys, and Bytes their rows.
 	Keys  int
@@ -160,6 +160,14 @@ func (r *Replay) rows(ctx context.Context, visit func(Row) error) error {
 		}
 	}
 	return nil
+}
+
+// Check compares the state with etcd's hashes.
+func (r *Replay) Check(ctx context.Context) error {
+	if len(r.marks) == 0 {
+		return nil
+	}
+	return r.rows(ctx, func(Row) error { return nil })
 }
 
 // Write writes an ordinary snapshot of the state.

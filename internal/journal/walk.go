@@ -57,6 +57,23 @@ type Visitor struct {
 
 // Walk visits the rows of a snapshot that was checked, and then each later revision of a Chain once.
 func Walk(ctx context.Context, snapshot string, chain []Segment, v Visitor) error {
+	from, err := WalkSnapshot(ctx, snapshot, v)
+	if err == nil {
+		_, err = WalkOn(ctx, from, chain, 0, v)
+	}
+	return err
+}
+
+// Position is where a walk has ended, so that another host can go on and see that it has the same history.
+type Position struct {
+	Revision int64 `json:"revision"`
+	// Sum is the CRC-32C of that revision's rows, and Source names the file that has them.
+	Sum    uint32 `json:"sum"`
+	Source string `json:"source"`
+}
+
+// WalkSnapshot is the first half of Walk.
+func WalkSnapshot(ctx context.Context, snapshot string, v Visitor) (Position, error) {
 	var last Revision
 	var failed error
 	err := database.WalkChanges(ctx, snapshot, func(_ string, key, value []byte) error {
@@ -76,9 +93,22 @@ func Walk(ctx context.Context, snapshot string, chain []Segment, v Visitor) erro
 		return failed
 	})
 	if err != nil {
-		return cmp.Or(ctx.Err(), failed, err)
+		return Position{}, cmp.Or(ctx.Err(), failed, err)
 	}
-	w := walker{Visitor: v, base: last.Number, sums: []uint32{crc32.Checksum(last.Rows, castagnoli)}, source: "the backup"}
+	return Position{last.Number, crc32.Checksum(last.Rows, castagnoli), "the backup"}, nil
+}
+
+// WalkOn is the second half of Walk. Unless last is 0, it stops after that revision, and ignores damage beyond that.
+func WalkOn(ctx context.Context, from Position, chain []Segment, last int64, v Visitor) (Position, error) {
+	w := walker{Visitor: v, base: from.Revision, last: last, sums: []uint32{from.Sum}, source: from.Source}
+	err := w.walk(ctx, chain)
+	if last > 0 && w.done() == last && (errors.Is(err, errEnough) || errors.Is(err, ErrDamaged)) {
+		err = nil
+	}
+	return Position{w.done(), w.sums[len(w.sums)-1], w.source}, err
+}
+
+func (w *walker) walk(ctx context.Context, chain []Segment) error {
 	for i, s := range chain {
 		if s.First > w.done() {
 			return fmt.Errorf("the journal has a gap between revisions %d and %d", w.done(), s.First)
@@ -86,7 +116,7 @@ func Walk(ctx context.Context, snapshot string, chain []Segment, v Visitor) erro
 		if w.next = (Tick{}); i+1 < len(chain) {
 			w.next.Time = chain[i+1].From
 		}
-		if err := read(ctx, s, w.revision, v); errors.Is(err, ErrDamaged) || errors.Is(err, ErrDiffers) {
+		if err := read(ctx, s, w.revision, w.Visitor); errors.Is(err, ErrDamaged) || errors.Is(err, ErrDiffers) {
 			return SegmentError{s, err}
 		} else if err != nil {
 			return err
@@ -99,10 +129,10 @@ func Walk(ctx context.Context, snapshot string, chain []Segment, v Visitor) erro
 type walker struct {
 	Visitor
 	// sums has a checksum of each revision from base on, and source names where the last is from.
-	base   int64
-	sums   []uint32
-	source string
-	key    []byte
+	base, last int64
+	sums       []uint32
+	source     string
+	key        []byte
 	// ended is the last tick of the segments before this one, and next the first of the one after.
 	ended time.Time
 	next  Tick
@@ -113,6 +143,9 @@ func (w *walker) done() int64 { return w.base + int64(len(w.sums)) - 1 }
 func (w *walker) revision(r Revision, since time.Time, tick Tick) error {
 	if r.Number < w.base {
 		return nil
+	}
+	if w.last > 0 && r.Number > w.last {
+		return errEnough
 	}
 	sum := crc32.Checksum(r.Rows, castagnoli)
 	if r.Number <= w.done() {

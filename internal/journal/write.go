@@ -178,6 +178,20 @@ func Cut(s Segment, revision int64) (piece Segment, content io.ReaderAt, release
 	return piece, joined{bytes.NewReader(line), frames}, func() { _ = f.Close() }, nil
 }
 
+// Ticks returns a segment with empty frames, which is enough to Choose a time.
+func Ticks(path string) ([]byte, error) {
+	f, err := open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	content := f.line()
+	for next := range f.frames {
+		content = append(content, frame{Tick: next.Tick}.head()...)
+	}
+	return content, nil
+}
+
 // joined reads a header and then frames.
 type joined struct {
 	line   *bytes.Reader

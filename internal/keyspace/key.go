@@ -2,12 +2,16 @@ package keyspace
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 )
 
 // Other is the Type of a key that no API server wrote. Its Name is the whole key.
 const Other = "(other keys)"
+
+// CRDs is the Type of CustomResourceDefinitions.
+const CRDs = "customresourcedefinitions.apiextensions.k8s.io"
 
 // CompactionKey is where API servers announce the revision that they compact etcd to.
 const CompactionKey = "compact_rev_key"
@@ -54,6 +58,14 @@ func Parse(key string) Key {
 
 // String returns TYPE/NAME, safe for a terminal.
 func (k Key) String() string { return Printable(k.Type + "/" + k.Name) }
+
+// HasEncryptionConfig reports whether an object is a Secret with the keys of one of OpenShift's API servers. Those of
+// openshift-apiserver and oauth-apiserver are nowhere else in a backup.
+func (k Key) HasEncryptionConfig() bool {
+	return k.Type == "secrets" && strings.HasPrefix(k.Name, "encryption-config") && slices.Contains([]string{
+		"openshift-config-managed", "openshift-apiserver", "openshift-oauth-apiserver", "openshift-kube-apiserver",
+	}, k.Namespace)
+}
 
 // Printable quotes text from a database if a terminal would not show it as it is.
 func Printable(text string) string {

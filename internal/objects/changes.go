@@ -1,9 +1,11 @@
 package objects
 
 import (
+	"bufio"
+	"bytes"
 	"cmp"
 	"context"
-	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -11,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/pmezard/go-difflib/difflib"
+	"github.com/rogpeppe/go-internal/diff"
 
 	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
@@ -27,49 +29,57 @@ type History struct {
 	Since time.Time
 	Out   io.Writer
 
-	// Printed counts the lines about the object.
-	Printed int
-	// Unreadable counts the versions that could not be decoded.
-	Unreadable int
-
-	before  *object
-	text    string
-	started bool
-	// hidden numbers the values of a Secret.
-	hidden map[[sha256.Size]byte]int
+	// unreadable counts the versions that could not be decoded.
+	unreadable int
+	// before has the metadata of the last version, and text its YAML.
+	before   *object
+	text     []byte
+	tooLarge bool
+	started  bool
+	hidden   hider
 }
 
-// Add prints the changes in a backup of some time and the journal that continues it.
-func (h *History) Add(ctx context.Context, from Source, backup time.Time) error {
-	t, err := follow(ctx, from, h.Request)
-	if err != nil {
-		return err
+// Print writes the changes, from old to new.
+func (h *History) Print(ctx context.Context, j Journal) error {
+	h.hidden = hider{}
+	return j.survey(ctx, keyspace.Query{Values: h.patterns(), Every: true, Since: h.Since}, func(t *timeline) error {
+		keys, unmatched, err := t.resolve(ctx, h.Request)
+		if err != nil || errors.Is(unmatched, errAmbiguous) {
+			return cmp.Or(err, unmatched)
+		} else if unmatched != nil {
+			return fmt.Errorf("there was no %s from %s to %s: check its type, name and --namespace, or find it with `oc etcd deleted`",
+				h.Request, format(t.runs[0].From), format(t.runs[len(t.runs)-1].To))
+		}
+		for i, run := range t.runs {
+			if i > 0 {
+				fmt.Fprintf(h.out(), "-- The journal has a gap or a restore from %s to %s. --\n", format(t.runs[i-1].To), format(run.From))
+			}
+			if err := h.printRun(ctx, t, keys[0], i); err != nil {
+				return err
+			}
+		}
+		if h.unreadable > 0 {
+			return fmt.Errorf("%d versions cannot be read", h.unreadable)
+		}
+		return nil
+	})
+}
+
+func (h *History) printRun(ctx context.Context, t *timeline, k keyspace.Key, run int) error {
+	all := t.versions[run][k]
+	if h.before != nil && (len(all) == 0 || all[0].time != 0) {
+		all = slices.Insert(all, 0, version{})
 	}
-	defer t.close()
-	k, err := t.keyOf(h.Targets[0])
-	if err != nil {
-		return err
-	}
-	versions := t.versions[k]
-	if h.before != nil && (len(versions) == 0 || !versions[0].time.IsZero()) {
-		versions = slices.Insert(versions, 0, version{extent: extent{deleted: 1}})
-	}
-	for i, v := range versions {
+	for i, v := range all {
 		// Only the last state from before Since is of interest.
-		if i+1 < len(versions) && versions[i+1].time.Before(h.Since) {
+		if i+1 < len(all) && time.UnixMicro(all[i+1].time).Before(h.Since) {
 			continue
 		}
-		if err := cmp.Or(ctx.Err(), h.print(t, k, v, backup)); err != nil {
+		if err := cmp.Or(h.print(t, k, v, t.runs[run].From), ctx.Err()); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// Gap says that changes may be missing.
-func (h *History) Gap(from, to time.Time) error {
-	_, err := fmt.Fprintf(h.out(), "-- The journal has a gap or a restore from %s to %s. --\n", from.UTC().Format(time.RFC3339), to.UTC().Format(time.RFC3339))
-	return err
 }
 
 func (h *History) out() io.Writer {
@@ -80,17 +90,21 @@ func (h *History) out() io.Writer {
 	return h.Out
 }
 
-func (h *History) print(t *trace, k keyspace.Key, v version, backup time.Time) error {
+func (h *History) print(t *timeline, k keyspace.Key, v version, backup time.Time) error {
 	var o *object
 	var unread error
-	if v.deleted == 0 {
+	since, at := backup, backup
+	if v.time != 0 {
+		since, at = time.UnixMicro(v.since), time.UnixMicro(v.time)
+	}
+	if v.key > 0 {
 		o, unread = t.at(v.extent)
 	}
 	change, uid, managers := "updated", "-", "-"
-	switch isOld := v.time.IsZero() || v.time.Before(h.Since); {
+	switch isOld := v.time == 0 || at.Before(h.Since); {
 	case unread != nil:
 		change, managers = "unknown", keyspace.Printable(unread.Error())
-		h.Unreadable++
+		h.unreadable++
 	case o == nil && isOld:
 		change = "absent"
 	case o == nil:
@@ -106,28 +120,52 @@ func (h *History) print(t *trace, k keyspace.Key, v version, backup time.Time) e
 		uid = cmp.Or(keyspace.Printable(string(known.GetUID())), uid)
 	}
 	if change == "created" || change == "updated" {
-		managers = cmp.Or(keyspace.Printable(managersOf(o, h.before, v.since)), managers)
+		managers = cmp.Or(keyspace.Printable(managersOf(o, h.before, since)), managers)
 	}
-	if v.time.Sub(v.since) > journal.Tolerance {
-		managers += " (at any time after " + v.since.Format(time.RFC3339) + ")"
+	if at.Sub(since) > journal.Tolerance {
+		managers += " (at any time after " + format(since) + ")"
 	}
-	h.Printed++
-	_, err := fmt.Fprintf(h.out(), historyRow, cmp.Or(v.time, backup).UTC().Format(time.RFC3339), cmp.Or[any](nonZero(v.revision), "-"), change, uid, managers)
+	_, err := fmt.Fprintf(h.out(), historyRow, format(at), cmp.Or[any](nonZero(v.revision), "-"), change, uid, managers)
 	if unread != nil || err != nil {
 		return err
 	}
-	if h.before = o; !h.Diff {
+	if h.before = nil; o == nil {
+		h.text, h.tooLarge = nil, false
 		return nil
 	}
-	earlier := h.text
-	if h.text, err = h.show(k, o); err != nil || o == nil || change == "existed" && earlier == "" {
+	if h.before = wrap(map[string]any{"metadata": maps.Clone(o.section("metadata"))}); !h.Diff {
+		return nil
+	}
+	return h.printDiff(k, o, change == "existed" && h.text == nil)
+}
+
+// maxDiffLines bounds the memory of a diff, whose time grows with n log n.
+const maxDiffLines = 200_000
+
+// printDiff compares an object, which it changes, with the version before. It only remembers the first.
+func (h *History) printDiff(k keyspace.Key, o *object, isFirst bool) (err error) {
+	earlier, wasTooLarge := h.text, h.tooLarge
+	delete(o.section("metadata"), "managedFields")
+	if !h.Secrets && !o.isTooLargeToIndent() {
+		h.hidden.hideIn(k, o)
+	}
+	if h.tooLarge = o.isTooLargeToIndent(); !h.tooLarge {
+		h.text, err = o.toYAML()
+		h.tooLarge = bytes.Count(h.text, []byte("\n")) > maxDiffLines
+	}
+	if err != nil || isFirst {
 		return err
 	}
-	diff, err := difflib.GetUnifiedDiffString(difflib.UnifiedDiff{A: slices.Collect(strings.Lines(earlier)), B: slices.Collect(strings.Lines(h.text)), Context: 3})
-	for line := range strings.Lines(diff) {
-		_, err = fmt.Fprint(h.Out, "    ", line)
+	out := bufio.NewWriter(h.Out)
+	if h.tooLarge || wasTooLarge {
+		fmt.Fprintln(out, "    (too large to compare: print the versions with `oc etcd recover --raw --revision`)")
+	} else if text := diff.Diff("", earlier, "", h.text); text != nil {
+		// The lines before the first hunk name files.
+		for line := range bytes.Lines(text[bytes.Index(text, []byte("@@")):]) {
+			fmt.Fprintf(out, "    %s", line)
+		}
 	}
-	return err
+	return out.Flush()
 }
 
 func nonZero(revision int64) any {
@@ -141,19 +179,17 @@ func nonZero(revision int64) any {
 // A second write within a second leaves the entry's time as it was, so then it takes the only one of that time.
 func managersOf(o, before *object, since time.Time) string {
 	var names, recent []string
-	var known []map[string]any
-	if before != nil {
-		known = before.items("metadata", "managedFields")
+	// One that has only lost fields to another keeps its time.
+	identify := func(entry *object) [4]string {
+		return [4]string{entry.text("manager"), entry.text("operation"), entry.text("subresource"), entry.text("time")}
+	}
+	known := map[[4]string]bool{}
+	for _, entry := range cmp.Or(before, &object{}).items("metadata", "managedFields") {
+		known[identify(wrap(entry))] = true
 	}
 	for _, entry := range o.items("metadata", "managedFields") {
-		// One that has only lost fields to another keeps its time.
-		same := func(e map[string]any) bool {
-			return !slices.ContainsFunc([]string{"manager", "operation", "subresource", "time"}, func(name string) bool {
-				return wrap(e).text(name) != wrap(entry).text(name)
-			})
-		}
 		name := wrap(entry).text("manager")
-		if !slices.ContainsFunc(known, same) {
+		if !known[identify(wrap(entry))] {
 			names = append(names, name)
 		} else if at, err := time.Parse(time.RFC3339, wrap(entry).text("time")); err == nil && since.Sub(at) < time.Second {
 			recent = append(recent, name)
@@ -163,33 +199,4 @@ func managersOf(o, before *object, since time.Time) string {
 		return recent[0]
 	}
 	return strings.Join(slices.Compact(names), ",")
-}
-
-// show returns the YAML that is compared.
-func (h *History) show(k keyspace.Key, o *object) (string, error) {
-	if o == nil {
-		return "", nil
-	}
-	shown := wrap(o.DeepCopy().Object)
-	delete(shown.section("metadata"), "managedFields")
-	if k.Type == "secrets" && !h.Secrets {
-		// Annotations can have the values too: that of a client-side apply, or a token.
-		for _, section := range []map[string]any{shown.section("data"), shown.section("stringData"), shown.section("metadata", "annotations")} {
-			for _, name := range slices.Sorted(maps.Keys(section)) {
-				section[name] = h.hide(fmt.Sprint(name, "=", section[name]))
-			}
-		}
-	}
-	text, err := shown.toYAML()
-	return string(text), err
-}
-
-// hide numbers a value, so that a diff shows when it changes and when it returns. A hash would let it be guessed.
-func (h *History) hide(value string) string {
-	if h.hidden == nil {
-		h.hidden = map[[sha256.Size]byte]int{}
-	}
-	sum := sha256.Sum256([]byte(value))
-	h.hidden[sum] = cmp.Or(h.hidden[sum], len(h.hidden)+1)
-	return fmt.Sprintf("(hidden value %d)", h.hidden[sum])
 }

@@ -27,6 +27,23 @@ type Target struct{ Type, Name string }
 
 func (r Request) byName() bool { return len(r.Targets) > 0 && r.Targets[0].Name != "" }
 
+// names reports whether an object is asked for by its name.
+func (r Request) names(k keyspace.Key) bool {
+	return k.Namespace == r.Namespace && slices.ContainsFunc(r.Targets, func(t Target) bool { return t.Name == k.Name })
+}
+
+// String describes what is asked for.
+func (r Request) String() string {
+	var names []string
+	for _, t := range r.Targets {
+		names = append(names, strings.TrimSuffix(t.Type+"/"+t.Name, "/"))
+	}
+	if r.Namespace == "" {
+		return strings.Join(names, ", ")
+	}
+	return strings.TrimPrefix(fmt.Sprintf("%s in namespace %q", strings.Join(names, ", "), r.Namespace), " in ")
+}
+
 // ParseTargets reads the arguments of `oc get`: TYPE[,TYPE...] [NAME...], or TYPE/NAME...
 func ParseTargets(arguments []string) (targets []Target, err error) {
 	if len(arguments) > 0 && !strings.Contains(arguments[0], "/") {

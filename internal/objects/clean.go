@@ -9,10 +9,12 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 )
 
+const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
+
 // staleAnnotations describe the old object. A namespace's openshift.io/sa.scc annotations are not among them: the files
 // on its volumes belong to those user IDs.
 var staleAnnotations = []string{
-	"kubectl.kubernetes.io/last-applied-configuration", "deployment.kubernetes.io/revision",
+	lastApplied, "deployment.kubernetes.io/revision",
 	"deprecated.daemonset.template.generation", "kubernetes.io/service-account.uid",
 	"pv.kubernetes.io/bind-completed", "pv.kubernetes.io/bound-by-controller", "volume.kubernetes.io/selected-node",
 	"volume.kubernetes.io/storage-provisioner", "volume.beta.kubernetes.io/storage-provisioner",
@@ -23,10 +25,16 @@ var staleAnnotations = []string{
 
 // clean removes what the cluster gave to the old object, and would refuse or misread in a new one.
 func (r *recovery) clean(k keyspace.Key, o *object) {
+	if live := r.replaced(k, o); live != nil {
+		r.cleanForReplace(k, o, live)
+		return
+	}
+	r.noteLive(k, o)
 	spec := o.section("spec")
 	switch k.Type {
 	case "namespaces":
 		delete(o.Object, "spec")
+		r.noteUserIDs(k, o)
 	case "services":
 		r.cleanService(k, o)
 	case "serviceaccounts":
@@ -34,18 +42,10 @@ func (r *recovery) clean(k keyspace.Key, o *object) {
 	case "secrets":
 		if o.text("type") == "kubernetes.io/service-account-token" {
 			delete(o.Object, "data")
-			r.note("These Secrets get new tokens, which their users need", k.String())
+			r.note("These Secrets get new tokens, which their users need", r.name(k))
 		}
 	case "configmaps":
-		if o.annotation("service.beta.openshift.io/inject-cabundle") == "true" {
-			delete(o.section("data"), "service-ca.crt")
-		}
-		if o.label("config.openshift.io/inject-trusted-cabundle") == "true" {
-			delete(o.section("data"), "ca-bundle.crt")
-		}
-	case "persistentvolumes":
-		// An explicit null would also release a volume that still exists, but would unbind one that is in use.
-		drop(o.section("spec", "claimRef"), "uid", "resourceVersion")
+		drop(o.section("data"), injectedKeys(o)...)
 	case "jobs":
 		if spec["manualSelector"] != true {
 			delete(spec, "selector")
@@ -75,16 +75,32 @@ func (r *recovery) clean(k keyspace.Key, o *object) {
 	r.dropStatus(k, o)
 	r.convertBuiltIn(k, o)
 	cleanMetadata(o)
+	// If it is replaced all the same, the loss of a finalizer would end its protection.
+	if live := r.live(k); live != nil && live.isTerminating() {
+		o.SetFinalizers(live.GetFinalizers())
+		cleanMetadata(o)
+	}
+}
+
+// injectedKeys returns those that OpenShift writes into a ConfigMap.
+func injectedKeys(o *object) (keys []string) {
+	if o.annotation("service.beta.openshift.io/inject-cabundle") == "true" {
+		keys = append(keys, "service-ca.crt")
+	}
+	if o.label("config.openshift.io/inject-trusted-cabundle") == "true" {
+		keys = append(keys, "ca-bundle.crt")
+	}
+	return keys
 }
 
 // noteMetadata says what follows from the loss of an object's owners and field managers.
 func (r *recovery) noteMetadata(k keyspace.Key, o *object) {
 	if len(o.items("metadata", "ownerReferences")) > 0 {
-		r.note("These lost their owner references, with which the garbage collector would delete them", k.String())
+		r.note("These lost their owner references, with which the garbage collector would delete them", r.name(k))
 	}
 	if comesWithNamespace(k) {
 		r.note("WARNING: the cluster makes these with the namespace, so `oc create` may find that they exist. "+
-			"Then print them by name, load them with `oc replace`, and delete the pods that use them", k.String())
+			"Then print them by name, load them with `oc replace`, and delete the pods that use them", r.name(k))
 	}
 	var managers []string
 	for _, entry := range o.items("metadata", "managedFields") {
@@ -105,9 +121,9 @@ func (r *recovery) dropStatus(k keyspace.Key, o *object) {
 	case isEmpty(o.field("status")):
 	case isCustom(k):
 		r.note("These custom resources lose their status. If an operator keeps an ID or a version there, "+
-			"read it with --raw before you create them", k.String())
+			"read it with --raw before you create them", r.name(k))
 	default:
-		r.note("These lose their status, which the cluster writes anew", k.String())
+		r.note("These lose their status, which the cluster writes anew", r.name(k))
 	}
 	delete(o.Object, "status")
 }
@@ -183,7 +199,7 @@ func (r *recovery) checkVersion(k keyspace.Key, o *object) {
 		}
 	}
 	if served == "" || crd.text("spec", "conversion", "strategy") == "Webhook" {
-		r.note("WARNING: the API server refuses these until you convert them, since their CRD does not serve the stored version", k.String())
+		r.note("WARNING: the API server refuses these until you convert them, since their CRD does not serve the stored version", r.name(k))
 		return
 	}
 	// Without a webhook, the API server too changes nothing else.
@@ -227,10 +243,10 @@ func (r *recovery) cleanService(k keyspace.Key, o *object) {
 		id := fmt.Sprintf(`k:{"port":%v,"protocol":"%v"}`, port["port"], port["protocol"])
 		if old, ok := port["nodePort"].(int64); ok && !wasChosen(o, "f:ports", id, "f:nodePort") {
 			delete(port, "nodePort")
-			r.note("These get new node ports", fmt.Sprintf("%s (was %d)", k, old))
+			r.note("These get new node ports", fmt.Sprintf("%s (was %d)", r.name(k), old))
 		}
 	}
 	if spec["type"] == "LoadBalancer" {
-		r.note("These get new load balancers, whose addresses may differ", k.String())
+		r.note("These get new load balancers, whose addresses may differ", r.name(k))
 	}
 }

@@ -44,8 +44,7 @@ func decode(value []byte) (o *object, err error) {
 	case bytes.HasPrefix(value, cborMagic):
 		err = direct.Unmarshal(value, &o.Object)
 	default:
-		// Unlike encoding/json, this keeps all digits of an int64.
-		err = utiljson.Unmarshal(value, &o.Object)
+		err = o.fromJSON(value)
 	}
 	if err == nil && (o.GetAPIVersion() == "" || o.GetKind() == "" || o.GetName() == "") {
 		err = errors.New("it has no apiVersion, kind or name")
@@ -83,7 +82,7 @@ func (o *object) fromProtobuf(value []byte) error {
 	}
 	o.newer = lostFields(envelope.Raw, known, 0)
 	typed.GetObjectKind().SetGroupVersionKind(kind)
-	return convert(typed, &o.Object)
+	return o.fromTyped(typed)
 }
 
 // toServedVersion converts what API servers store in a version that they no longer serve.
@@ -105,9 +104,17 @@ func (o *object) toServedVersion() error {
 			return err
 		}
 		served.APIVersion, served.Kind, o.Object = apiextensionsv1.SchemeGroupVersion.String(), o.GetKind(), nil
-		return convert(&served, &o.Object)
+		return o.fromTyped(&served)
 	}
 	return nil
+}
+
+func (o *object) fromTyped(typed any) error {
+	text, err := json.Marshal(typed)
+	if err != nil {
+		return err
+	}
+	return o.fromJSON(text)
 }
 
 func convert(from, to any) error {

@@ -57,6 +57,7 @@ func (r keyring) read(key, value []byte) (*object, error) {
 		}
 		var o *object
 		if o, err = decode(plain); err == nil {
+			o.encrypted = true
 			return o, nil
 		}
 	}

@@ -17,7 +17,13 @@
 //	version.go   built-in versions that are no longer served
 //	yaml.go      the YAML of one object
 //	recover.go   the order, the output and the notes
-//	trace.go     the versions of an object in the journal, and where its deletion began
-//	changes.go   prints those versions
+//	timeline.go  the versions of some objects in the journal
+//	changes.go   prints those of one object
+//	deletions.go groups the deletions in the journal, and deleted.go lists them
+//	pick.go      which deletion is meant, and undo.go recovers what it took
+//	moment.go    recovers the state at a time
+//	live.go      what the output must keep of objects that exist now
+//	secrets.go   what is confidential
+//	bulky.go     objects that would take too much memory to decode
 //	verify.go    whether a backup has the keys for its objects
 package objects

@@ -89,9 +89,9 @@ func (r *recovery) warnOfRerun(k keyspace.Key, o *object) {
 	switch {
 	case !isCustom(k), isRecurring(o), hasFinished(k, o):
 	case overwritingKind.MatchString(o.GetKind()):
-		r.note("WARNING: these had not finished. They will start again, and overwrite data", k.String())
+		r.note("WARNING: these had not finished. They will start again, and overwrite data", r.name(k))
 	case slices.ContainsFunc(states(o.section("status")), endWord.MatchString):
 		r.note("WARNING: the status of these says that they had ended. If one is a one-time request, "+
-			"delete it from the output, or it will run again", k.String())
+			"delete it from the output, or it will run again", r.name(k))
 	}
 }

@@ -35,7 +35,7 @@ func (r *recovery) needs(k keyspace.Key, c database.Change) bool {
 	return c.Deleted || !dying
 }
 
-func (r *recovery) wantsEvents() bool {
+func (r Request) wantsEvents() bool {
 	return r.All || slices.ContainsFunc(r.Targets, func(t Target) bool {
 		plural, _, _ := strings.Cut(strings.ToLower(t.Type), ".")
 		return plural == "ev" || plural == "event" || plural == "events"

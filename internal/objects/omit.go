@@ -30,7 +30,7 @@ var madeByWorkloads = []string{
 // omitKey says why an object is left out, if its key alone tells. Such an object need not be readable.
 func (r *recovery) omitKey(k keyspace.Key) string {
 	switch {
-	case special[k.Type].remade, k.Type == "configmaps" && (k.Name == "kube-root-ca.crt" || k.Name == "openshift-service-ca.crt"):
+	case isRemade(k):
 		return remade
 	case r.wasDeleted(k):
 		return deleted
@@ -40,13 +40,19 @@ func (r *recovery) omitKey(k keyspace.Key) string {
 	return ""
 }
 
+func isRemade(k keyspace.Key) bool {
+	return special[k.Type].remade || k.Type == "configmaps" && (k.Name == "kube-root-ca.crt" || k.Name == "openshift-service-ca.crt")
+}
+
 // omit says why an object is left out; empty if it is not.
 func (r *recovery) omit(k keyspace.Key, o *object) string {
 	switch rule := special[k.Type].omit; {
 	case r.madeByPlatform(k, o):
 		return remade
-	case o.field("metadata", "deletionTimestamp") != nil && r.began == 0:
+	case o.isTerminating() && r.began == 0 && !r.removed[k]:
 		return deleting
+	case hasPrivateKey(k, o) && !r.Secrets && len(r.Targets) == 0:
+		return unasked
 	case rule != nil:
 		return rule(r, o)
 	case hasFinished(k, o):
@@ -74,7 +80,7 @@ func (r *recovery) omitOwned(k keyspace.Key, o *object) string {
 		return operated
 	}
 	// The data on a retained volume needs its old passwords and IDs. What the owner's spec names may be its input.
-	if spec, _ := json.Marshal(owner.field("spec")); r.hasData || strings.Contains(string(spec), strconv.Quote(k.Name)) {
+	if spec, _ := json.Marshal(owner.field("spec")); r.hasData[k.Namespace] || strings.Contains(string(spec), strconv.Quote(k.Name)) {
 		return ""
 	}
 	return operated
@@ -91,12 +97,15 @@ func (r *recovery) controllerOf(o *object) (keyspace.Key, *object) {
 		if item["controller"] != true {
 			continue
 		}
-		if is(r.lastOwner) {
+		if is(r.lastOwner) && r.lastOwnerKey.Namespace == o.namespace {
 			return r.lastOwnerKey, r.lastOwner
 		}
 		// A reference has no plural, so each type is tried.
 		for g := range r.index {
-			k := keyspace.Key{Type: g.Type, Namespace: r.Namespace, Name: reference.text("name")}
+			if g.Namespace != o.namespace {
+				continue
+			}
+			k := keyspace.Key{Type: g.Type, Namespace: g.Namespace, Name: reference.text("name")}
 			if owner, _ := r.get(k); is(owner) {
 				r.lastOwnerKey, r.lastOwner = k, owner
 				return k, owner
@@ -140,6 +149,9 @@ func (r *recovery) madeByPlatform(k keyspace.Key, o *object) bool {
 	case "rolebindings":
 		return comesWithNamespace(k) && len(o.items("subjects")) == 1
 	case "serviceaccounts":
+		if o.bulky {
+			return false
+		}
 		// One with a linked pull secret or a cloud role is worth keeping.
 		bare := &object{Unstructured: *o.DeepCopy()}
 		cleanMetadata(bare)

@@ -16,11 +16,14 @@ import (
 
 // order is that of creation; "" stands for all other types. What pods need comes before the workloads, and so does what
 // a workload is to adopt. Quotas come last, because a new one refuses everything until its controller has counted the usage.
+// So does a webhook until its pods run.
 var order = []string{
-	"namespaces", crds, "persistentvolumes", snapshotContents, "serviceaccounts", "roles", "rolebindings", "secrets",
+	"namespaces", crds, "persistentvolumes", snapshotContents, "serviceaccounts", "clusterroles", "clusterrolebindings",
+	"roles", "rolebindings", "secrets",
 	"configmaps", "controllerrevisions", snapshots, claims, "limitranges", "networkpolicies", "imagestreams", "services", "",
 	"pods", "replicasets", "deployments", "deploymentconfigs", "statefulsets", "daemonsets", "replicationcontrollers",
 	"cronjobs", "jobs", "horizontalpodautoscalers", "rolebindingrestrictions.authorization.openshift.io", "resourcequotas",
+	"apiservices.apiregistration.k8s.io", "validatingadmissionpolicybindings", "mutatingwebhookconfigurations", "validatingwebhookconfigurations",
 }
 
 type recovery struct {
@@ -31,8 +34,18 @@ type recovery struct {
 	notes map[string][]byte
 	// lost counts the objects that were asked for and cannot be read.
 	lost int
-	// hasData: a volume of the namespace outlives its claim.
-	hasData bool
+	// hasData has the namespaces in which a volume outlives the deletion.
+	hasData map[string]bool
+	// needed has the cluster-scoped objects that are printed for others.
+	needed map[keyspace.Key]bool
+	// removed has the objects whose deletion is undone; nil if the request is for a moment or a backup.
+	removed map[keyspace.Key]bool
+	// end has the versions up to the journal's end; nil if it is unknown what exists now.
+	end versions
+	// blocks has the namespaces that have each range of user IDs and each SELinux label there.
+	blocks map[string][]string
+	// forReplace counts the objects that are printed for `oc replace`.
+	forReplace int
 	// Objects come sorted, so the next one often has the same CRD and the same controller.
 	lastType     string
 	lastCRD      *object
@@ -44,12 +57,20 @@ func (r *recovery) note(sentence, name string) {
 	r.notes[sentence] = append(append(r.notes[sentence], ", "...), name...)
 }
 
-// noteWith adds a detail from the object to its name.
-func (r *recovery) noteWith(sentence string, k keyspace.Key, detail string) {
-	r.note(sentence, fmt.Sprintf("%s (%s)", k, keyspace.Printable(detail)))
+// name adds an object's namespace, unless that is the one of the request.
+func (r Request) name(k keyspace.Key) string {
+	if k.Namespace == "" || k.Namespace == r.Namespace {
+		return k.String()
+	}
+	return k.String() + " in " + keyspace.Printable(k.Namespace)
 }
 
-func (r *recovery) namespaceKey() keyspace.Key {
+// noteWith adds a detail from the object to its name.
+func (r *recovery) noteWith(sentence string, k keyspace.Key, detail string) {
+	r.note(sentence, fmt.Sprintf("%s (%s)", r.name(k), keyspace.Printable(detail)))
+}
+
+func (r Request) namespaceKey() keyspace.Key {
 	return keyspace.Key{Type: "namespaces", Name: r.Namespace}
 }
 
@@ -64,16 +85,21 @@ func Recover(ctx context.Context, from Source, request Request, out io.Writer) (
 	if err != nil {
 		return err
 	}
-	step := progress.Count(from.Log, "decoding objects")
+	return r.write(ctx, keys, out, from.Log)
+}
+
+// write prints the chosen objects and the notes.
+func (r *recovery) write(ctx context.Context, keys []keyspace.Key, out, log io.Writer) (err error) {
+	step := progress.Count(log, "decoding objects")
 	keys = r.plan(ctx, keys, step)
 	step.Stop()
-	step = progress.Count(from.Log, fmt.Sprintf("printing %d objects", len(keys)))
+	step = progress.Count(log, fmt.Sprintf("printing %d objects", len(keys)))
 	err = r.print(ctx, keys, out, step)
 	step.Stop()
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return fmt.Errorf("the output is incomplete: %w", err)
 	}
-	r.report(from.Log, len(keys))
+	r.report(log, len(keys))
 	switch {
 	case r.lost > 0:
 		return fmt.Errorf("the output is incomplete: %d of the objects cannot be read", r.lost)
@@ -85,9 +111,14 @@ func Recover(ctx context.Context, from Source, request Request, out io.Writer) (
 
 // plan returns the keys to print, in order: those that are not left out, and the cluster-scoped objects that they need.
 func (r *recovery) plan(ctx context.Context, chosen []keyspace.Key, step *progress.Step) (keys []keyspace.Key) {
-	r.hasData = slices.ContainsFunc(r.keysOf(claims), r.isRetained)
 	needed := map[keyspace.Key]bool{}
-	if len(r.Targets) == 0 && r.has(r.namespaceKey()) {
+	r.needed, r.hasData = needed, map[string]bool{}
+	for k := range r.all {
+		if k.Type == claims && !r.hasData[k.Namespace] {
+			r.hasData[k.Namespace] = r.isRetained(k) || r.removed != nil && !r.removed[k] && r.live(k) != nil
+		}
+	}
+	if len(r.Targets) == 0 && r.removed == nil && r.has(r.namespaceKey()) {
 		needed[r.namespaceKey()] = true
 	}
 	slices.SortFunc(chosen, compareKeys)
@@ -102,12 +133,12 @@ func (r *recovery) plan(ctx context.Context, chosen []keyspace.Key, step *progre
 			continue
 		}
 		keys = append(keys, k)
-		if retained := special[k.Type].retained; retained != nil {
+		if retained := special[k.Type].retained; retained != nil && r.replaced(k, o) == nil {
 			if data, ok := retained(r, o); ok {
 				needed[data] = true
 			}
 		}
-		if crd := (keyspace.Key{Type: crds, Name: k.Type}); len(r.Targets) == 0 && r.has(crd) {
+		if crd := (keyspace.Key{Type: crds, Name: k.Type}); len(r.Targets) == 0 && r.has(crd) && (r.Namespace != "" || r.isGone(crd)) {
 			needed[crd] = true
 		}
 	}
@@ -116,8 +147,8 @@ func (r *recovery) plan(ctx context.Context, chosen []keyspace.Key, step *progre
 		case o == nil:
 		case k.Type != crds:
 			keys = append(keys, k)
-		case isInstalled(o) && !r.All:
-			r.note(installed, k.String())
+		case isInstalled(o) && !r.All && !r.removed[k]:
+			r.note(installed, r.name(k))
 		default:
 			keys = append(keys, k)
 			r.note("These CRDs serve the whole cluster. `oc create` leaves one that exists as it is; "+
@@ -125,14 +156,14 @@ func (r *recovery) plan(ctx context.Context, chosen []keyspace.Key, step *progre
 		}
 	}
 	slices.SortFunc(keys, compareKeys)
-	return keys
+	return slices.Compact(keys)
 }
 
 // admit returns an object that is to be printed, or notes why it is not. With All or by name, every object is printed.
 func (r *recovery) admit(k keyspace.Key) *object {
-	asked, why := r.All || r.byName(), r.omitKey(k)
+	asked, why := r.All || r.names(k), r.omitKey(k)
 	if why != "" && !asked {
-		r.note(why, k.String())
+		r.note(why, r.name(k))
 		return nil
 	}
 	o := r.read(k)
@@ -141,13 +172,15 @@ func (r *recovery) admit(k keyspace.Key) *object {
 	}
 	switch why = r.omit(k, o); {
 	case why != "" && !asked:
-		r.note(why, k.String())
+		r.note(why, r.name(k))
 		return nil
-	case why == finished && !r.Raw:
-		r.note("WARNING: these had finished, and will run again", k.String())
+	case why == reclaimed:
+		r.note("WARNING: the policy of these was Delete and their claims are gone, so their disks were deleted", r.name(k))
+	case why == finished && r.replaced(k, o) == nil && !r.Raw:
+		r.note("WARNING: these had finished, and will run again", r.name(k))
 	}
 	if r.find(k).deleted > 0 {
-		r.note("These were already deleted, and come from the history that the backup still has", k.String())
+		r.note("These were already deleted, and come from the history that the backup still has", r.name(k))
 	}
 	return o
 }
@@ -157,14 +190,14 @@ func (r *recovery) read(k keyspace.Key) *object {
 	o, err := r.get(k)
 	if err != nil {
 		r.lost++
-		r.note("NOT RECOVERED ("+keyspace.Printable(err.Error())+")", k.String())
+		r.note("NOT RECOVERED ("+keyspace.Printable(err.Error())+")", r.name(k))
 	}
 	return o
 }
 
 func compareKeys(a, b keyspace.Key) int {
 	if a.Type == b.Type {
-		return cmp.Compare(a.Name, b.Name)
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	}
 	rank := func(k keyspace.Key) int {
 		if i := slices.Index(order, k.Type); i >= 0 {
@@ -191,8 +224,14 @@ func (r *recovery) print(ctx context.Context, keys []keyspace.Key, to io.Writer,
 		if err != nil {
 			return fmt.Errorf("print %s: %w", k, err)
 		}
+		if isConfidential(k, o) {
+			r.note("These are confidential, and are printed unencrypted", r.name(k))
+		}
+		if o.bulky && !r.Raw {
+			r.note("WARNING: the largest fields of these have too many parts to be checked, and are printed as they were stored", r.name(k))
+		}
 		if o.newer {
-			r.note("WARNING: these have fields that this version of oc etcd does not know, and lost them", k.String())
+			r.note("WARNING: these have fields that this version of oc etcd does not know, and lost them", r.name(k))
 		}
 		if _, err := fmt.Fprintf(out, "---\n%s", text); err != nil {
 			return err
@@ -224,8 +263,8 @@ func (r *recovery) report(log io.Writer, printed int) {
 	switch {
 	case r.Raw:
 		fmt.Fprintln(log, "These objects are as etcd stored them. To load them into a cluster, print them without --raw.")
-	case printed > 0:
-		fmt.Fprintln(log, "Load the output with `oc create -f FILE`, or with `oc replace -f FILE` over a damaged object. After a "+
-			"client-side apply, your next deployment would delete the fields that its manifests do not have.")
+	case printed > r.forReplace:
+		fmt.Fprintln(log, "Load the output with `oc create -f FILE`. After a client-side apply, your next deployment would "+
+			"delete the fields that its manifests do not have.")
 	}
 }

@@ -54,6 +54,6 @@ func (r *recovery) warnOfRollout(k keyspace.Key, o *object) {
 	}
 	if held {
 		r.note("WARNING: these were paused or partly rolled out. They start only their newest version, or nothing while paused, "+
-			"unless the output has their old ReplicaSets or pods", k.String())
+			"unless the output has their old ReplicaSets or pods", r.name(k))
 	}
 }

@@ -9,6 +9,7 @@ import (
 )
 
 const (
+	volumes          = "persistentvolumes"
 	claims           = "persistentvolumeclaims"
 	snapshots        = "volumesnapshots.snapshot.storage.k8s.io"
 	snapshotContents = "volumesnapshotcontents.snapshot.storage.k8s.io"
@@ -35,6 +36,7 @@ var special = map[string]rule{
 	"csistoragecapacities": {remade: true},
 	"imagestreams":         {clean: (*recovery).cleanImageStream},
 
+	volumes:          {omit: (*recovery).omitVolume, clean: (*recovery).cleanVolume},
 	claims:           {omit: (*recovery).omitClaim, retained: (*recovery).retainedVolume, clean: (*recovery).cleanClaim},
 	snapshots:        {omit: (*recovery).omitSnapshot, retained: (*recovery).retainedContent, clean: (*recovery).cleanSnapshot},
 	snapshotContents: {clean: (*recovery).cleanContent},

@@ -19,7 +19,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 )
 
-const crds = "customresourcedefinitions.apiextensions.k8s.io"
+const crds = keyspace.CRDs
 
 // Source is a backup.
 type Source struct {
@@ -28,8 +28,6 @@ type Source struct {
 	Scratch string
 	// Keys are those of kube-apiserver.
 	Keys []backupfile.Key
-	// LaterKeys, if set, returns those that Read has come across.
-	LaterKeys func() []backupfile.Key
 	// Log takes progress and notes.
 	Log io.Writer
 }
@@ -43,8 +41,6 @@ type store struct {
 	history  bool
 	keys     keyring
 	contents keyspace.Contents
-	// stored, if set, learns of each change that is kept.
-	stored func(keyspace.Key, database.Change, extent)
 }
 
 type group struct{ Type, Namespace string }
@@ -74,26 +70,20 @@ func (s *store) fill(ctx context.Context, from Source, keep func(keyspace.Key, d
 	out, size := bufio.NewWriterSize(s.file, 64<<10), int64(0)
 	s.contents, err = from.Read(ctx, func(c database.Change) error {
 		k := keyspace.Parse(string(c.Key))
-		if !keep(k, c) && !hasEncryptionConfig(k) {
+		if !keep(k, c) && !k.HasEncryptionConfig() {
 			return nil
-		}
-		g := group{k.Type, k.Namespace}
-		if s.index[g] == nil {
-			s.index[g] = map[string]extent{}
 		}
 		at := extent{offset: size, key: int32(len(c.Key)), value: int32(len(c.Value))}
 		switch {
 		case c.Deleted && !s.history:
-			delete(s.index[g], k.Name)
+			delete(s.index[group{k.Type, k.Namespace}], k.Name)
 			return nil
 		case c.Deleted:
 			at = s.find(k)
 			at.deleted = c.Revision
 		}
-		s.index[g][strings.Clone(k.Name)] = at
-		if s.stored != nil {
-			s.stored(k, c, at)
-		}
+		k.Name = strings.Clone(k.Name)
+		s.put(k, at)
 		n, err := out.Write(slices.Concat(c.Key, c.Value))
 		size += int64(n)
 		return err
@@ -106,11 +96,16 @@ func (s *store) fill(ctx context.Context, from Source, keep func(keyspace.Key, d
 		s.close()
 		return err
 	}
-	if from.LaterKeys != nil {
-		s.keys.add(from.LaterKeys())
-	}
 	s.loadKeys()
 	return nil
+}
+
+func (s *store) put(k keyspace.Key, at extent) {
+	g := group{k.Type, k.Namespace}
+	if s.index[g] == nil {
+		s.index[g] = map[string]extent{}
+	}
+	s.index[g][k.Name] = at
 }
 
 func (s *store) find(k keyspace.Key) extent { return s.index[group{k.Type, k.Namespace}][k.Name] }
@@ -131,25 +126,20 @@ func (s *store) all(yield func(keyspace.Key) bool) {
 
 func (s *store) close() { _ = s.file.Close() }
 
-// hasEncryptionConfig reports whether an object is a Secret with the keys of one of OpenShift's API servers. Those of
-// openshift-apiserver and oauth-apiserver are nowhere else in a backup.
-func hasEncryptionConfig(k keyspace.Key) bool {
-	return k.Type == "secrets" && strings.HasPrefix(k.Name, "encryption-config") && slices.Contains([]string{
-		"openshift-config-managed", "openshift-apiserver", "openshift-oauth-apiserver", "openshift-kube-apiserver",
-	}, k.Namespace)
+func (s *store) loadKeys() {
+	for k := range s.all {
+		if k.HasEncryptionConfig() {
+			s.loadKeysAt(s.find(k))
+		}
+	}
 }
 
-func (s *store) loadKeys() {
+func (s *store) loadKeysAt(at extent) {
 	// A key that cannot be read here is reported with the objects that need it.
-	for k := range s.all {
-		if !hasEncryptionConfig(k) {
-			continue
-		}
-		if secret, err := s.get(k); err == nil {
-			var config backupfile.Encryption
-			_ = yaml.Unmarshal(fromBase64(secret.text("data", "encryption-config")), &config)
-			s.keys.add(config.Keys())
-		}
+	if secret, err := s.at(at); err == nil {
+		var config backupfile.Encryption
+		_ = yaml.Unmarshal(fromBase64(secret.text("data", "encryption-config")), &config)
+		s.keys.add(config.Keys())
 	}
 }
 
@@ -160,6 +150,10 @@ type object struct {
 	newer bool
 	// stored is the object before decode converted its version; nil if it did not.
 	stored map[string]any
+	// namespace is that of its key.
+	namespace string
+	// encrypted: it was encrypted at rest. bulky: some fields are json.RawMessage, on which DeepCopy panics.
+	encrypted, bulky bool
 }
 
 func (o *object) text(fields ...string) string {
@@ -203,6 +197,8 @@ func (o *object) annotation(name string) string { return o.text("metadata", "ann
 
 func (o *object) label(name string) string { return o.text("metadata", "labels", name) }
 
+func (o *object) isTerminating() bool { return o.field("metadata", "deletionTimestamp") != nil }
+
 // wrap gives a part of an object the methods of one.
 func wrap(part map[string]any) *object {
 	return &object{Unstructured: unstructured.Unstructured{Object: part}}
@@ -221,7 +217,11 @@ func (s *store) at(at extent) (*object, error) {
 	if _, err := s.file.ReadAt(record, at.offset); err != nil {
 		return nil, err
 	}
-	return s.keys.read(record[:at.key], record[at.key:])
+	o, err := s.keys.read(record[:at.key], record[at.key:])
+	if err == nil {
+		o.namespace = keyspace.Parse(string(record[:at.key])).Namespace
+	}
+	return o, err
 }
 
 // definition returns the CRD of a type; nil if there is none.

@@ -14,7 +14,7 @@ import (
 // those, but no longer serves them. It gets the stable version of its kind if that has all of its fields.
 func (r *recovery) convertBuiltIn(k keyspace.Key, o *object) {
 	stored := o.GroupVersionKind()
-	if isCustom(k) || !strings.Contains(stored.Version, "alpha") && !strings.Contains(stored.Version, "beta") {
+	if isCustom(k) || o.bulky || !strings.Contains(stored.Version, "alpha") && !strings.Contains(stored.Version, "beta") {
 		return
 	}
 	converted := wrap(o.DeepCopy().Object)

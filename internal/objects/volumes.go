@@ -2,13 +2,13 @@ package objects
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
 )
 
-// Why a claim or a snapshot is left out.
+// Why a volume, a claim or a snapshot is left out.
 const (
+	reclaimed   = "WARNING: left out, since their policy was Delete and their claims are gone, so their disks were deleted"
 	refilled    = "WARNING: left out, since their volumes were not retained or not yet filled. Their DataVolumes fill new ones from the source"
 	notRetained = "Left out, since they have no retained content. They would be taken again, and pass for the old ones"
 )
@@ -17,8 +17,62 @@ const (
 func (r *recovery) retainedVolume(claim *object) (keyspace.Key, bool) {
 	k := keyspace.Key{Type: "persistentvolumes", Name: claim.text("spec", "volumeName")}
 	volume, err := r.get(k)
-	return k, err == nil && volume.text("spec", "persistentVolumeReclaimPolicy") == "Retain"
+	return k, err == nil && volume.text("spec", reclaimPolicy) == "Retain" && !servesAnother(volume, claim)
 }
+
+const reclaimPolicy = "persistentVolumeReclaimPolicy"
+
+func claimOf(volume *object) keyspace.Key {
+	return keyspace.Key{Type: claims, Namespace: volume.text("spec", "claimRef", "namespace"), Name: volume.text("spec", "claimRef", "name")}
+}
+
+func servesAnother(volume, claim *object) bool {
+	k := claimOf(volume)
+	return k.Name != "" && (k.Name != claim.GetName() || k.Namespace != claim.namespace)
+}
+
+// isInUse reports whether the very claim that a volume is bound to exists at the journal's end.
+func (r *recovery) isInUse(volume *object) bool {
+	claim := r.live(claimOf(volume))
+	return claim != nil && string(claim.GetUID()) == volume.text("spec", "claimRef", "uid")
+}
+
+func (r *recovery) omitVolume(o *object) string {
+	k := keyspace.Key{Type: volumes, Name: o.GetName()}
+	last, err := r.at(lastValue(r.end[k]))
+	if err == nil && r.isGone(k) && last.text("spec", reclaimPolicy) == "Delete" && claimOf(last).Name != "" && !r.isInUse(last) {
+		return reclaimed
+	}
+	return ""
+}
+
+// cleanVolume decides on the UID of the claim. Without it, a claim that is bound turns Lost. With that of a claim which
+// is gone, the volume is Released, and its policy may then delete the disk.
+func (r *recovery) cleanVolume(k keyspace.Key, o *object) {
+	live := r.live(k)
+	if live != nil && claimOf(live).Name != "" {
+		o.copyFrom(live, "spec", "claimRef")
+	}
+	reference := o.section("spec", "claimRef")
+	delete(reference, "resourceVersion")
+	var mayBeReleased bool
+	switch {
+	case r.isInUse(o):
+	case r.end == nil && len(r.Targets) > 0 && reference["uid"] != nil:
+		mayBeReleased = true
+		r.note("These stay bound to their old claims, which may still exist. "+releaseAdvice, r.name(k))
+	default:
+		mayBeReleased = live != nil && reference["uid"] != nil
+		delete(reference, "uid")
+	}
+	if policy := o.text("spec", reclaimPolicy); mayBeReleased && policy != "Retain" {
+		o.set("Retain", "spec", reclaimPolicy)
+		r.noteWith("WARNING: these get the policy Retain, since their own could delete the disk at once", k, "was "+policy)
+	}
+}
+
+const releaseAdvice = "If a volume shows as Released, run\n" +
+	`    oc patch pv NAME --type=merge -p '{"spec":{"claimRef":{"uid":null}}}'` + "\n  for"
 
 // isRetained reports whether there is a claim whose volume outlives it.
 func (r *recovery) isRetained(k keyspace.Key) bool {
@@ -45,16 +99,27 @@ func (r *recovery) cleanClaim(k keyspace.Key, o *object) {
 	volume, retained := r.retainedVolume(o)
 	switch {
 	case retained:
-		r.note("These claims get their retained volumes back. If a volume shows as Released, run\n"+
-			`    oc patch pv NAME --type=merge -p '{"spec":{"claimRef":{"uid":null}}}'`+"\n  for", fmt.Sprintf("%s (%s)", k, volume))
+		if !r.isGone(volume) {
+			r.noteWith("These claims get their retained volumes back. "+releaseAdvice, k, volume.String())
+		} else {
+			r.noteWith("WARNING: the volumes of these claims no longer exist. They are printed, since they had been retained: "+
+				"check that their disks were not deleted too", k, volume.String())
+		}
 		if name := ownerName(o, "DataVolume"); name != "" && r.omitClaim(o) == "" {
 			o.set(name, "metadata", "annotations", "cdi.kubevirt.io/storage.populatedFor")
 		}
 	case volume.Name != "" && (o.annotation("pv.kubernetes.io/bind-completed") != "" || o.text("status", "phase") == "Bound"):
 		// The claim would stay Pending if what once filled it is gone.
 		drop(o.section("spec"), "volumeName", "dataSource", "dataSourceRef")
-		r.note("WARNING: these claims get new, EMPTY volumes, since the old ones were not set to be retained",
-			fmt.Sprintf("%s (was %s)", k, volume))
+		why := "were not set to be retained"
+		if live := r.live(volume); live != nil && servesAnother(live, o) {
+			why = "belong to other claims now"
+		} else if live != nil {
+			why += ". Those still exist: to keep one, set its reclaim policy to Retain at once, and run this command again"
+		} else if r.isGone(volume) {
+			why += ", and no longer exist"
+		}
+		r.noteWith("WARNING: these claims get new, EMPTY volumes, since the old ones "+why, k, "was "+volume.String())
 	}
 }
 
@@ -113,8 +178,11 @@ func (r *recovery) cleanContent(k keyspace.Key, o *object) {
 		delete(o.section("spec"), "source")
 		o.set(handle, "spec", "source", "snapshotHandle")
 	}
-	// In the recovery of a namespace, it is printed for its snapshot.
-	if r.Namespace != "" {
+	if r.isGone(k) {
+		r.note("WARNING: these no longer exist. Check that their data was not deleted too", r.name(k))
+	}
+	// It is printed for its snapshot.
+	if r.needed[k] {
 		o.SetName(k.Name + recovered)
 	}
 }

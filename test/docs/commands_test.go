@@ -46,7 +46,7 @@ func TestScenariosRunTheCommandsOfTheManual(t *testing.T) {
 	const scenarios = "lab/internal/scenarios/scenario/builtin/"
 	played := strings.ReplaceAll(readAll(scenarios+"manual-*", scenarios+"*-from-the-bucket.yaml"), "$$", "$")
 	command := regexp.MustCompile(`(?m)^ {4,}((?:oc|sudo|jq|ssh|podman|aws|age-keygen|openssl|image=\S+) .*?)(?: {3,}# .*)?$`)
-	placeholder := regexp.MustCompile(`\b(NODE\d?|NAME|TIME|OLD|NEW|IMAGE|VERSION|RESOURCE|IP)\b`)
+	placeholder := regexp.MustCompile(`\b(NODE\d?|NAME|TIME|RANGE|OLD|NEW|IMAGE|VERSION|RESOURCE|IP)\b`)
 	excused := map[string]bool{}
 	for _, match := range command.FindAllStringSubmatch(readAll("README.md", "docs/*.md"), -1) {
 		pattern := regexp.MustCompile(placeholder.ReplaceAllLiteralString(regexp.QuoteMeta(match[1]), `\S+`) + `\s`)

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -72,5 +73,35 @@ func TestAnArbiterIsTheLastChoice(t *testing.T) {
 	}
 	if got != "cba" {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestAHungHostCostsLessThanTenSeconds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		// It ignores its own context, as an exec does that is still connecting.
+		hung := host{node: "b", run: func(context.Context, io.Writer, io.Writer, ...string) error {
+			<-t.Context().Done()
+			return nil
+		}}
+		hosts, began := []host{answering("a", true, `{"format": "etcd-backup-list/v1"}`, nil), hung}, time.Now()
+		if all := list(t.Context(), hosts); len(all.Problems) != 1 || !strings.Contains(all.Problems[0], "b are unknown") || time.Since(began) > 10*time.Second {
+			t.Errorf("after %s: %v", time.Since(began), all.Problems)
+		}
+		began = time.Now()
+		err := (&Shelf{hosts: hosts}).Scan(t.Context(), "b", "", func(io.Reader) error { return nil })
+		if !errors.Is(err, errSilent) || time.Since(began) > 10*time.Second {
+			t.Errorf("after %s: %v", time.Since(began), err)
+		}
+	})
+}
+
+func TestTheReachIsThatOfAllHostsUpToTheirLastCommonGap(t *testing.T) {
+	all := list(t.Context(), []host{answering("a", true, `{"format": "etcd-backup-list/v1", "restorable": [
+		{"from": "2026-03-01T10:00:00Z", "to": "2026-03-01T11:59:58Z", "location": "a"},
+		{"from": "2026-03-01T07:30:00Z", "to": "2026-03-01T10:20:00Z", "location": "b"},
+		{"from": "2026-03-01T01:00:00Z", "to": "2026-03-01T07:00:00Z", "location": "b"}]}`, nil)})
+	var got strings.Builder
+	if err := all.Print(&got, time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)); err != nil || !strings.Contains(got.String(), "reaches back 4h30m") {
+		t.Errorf("%v\n%s", err, &got)
 	}
 }

@@ -1,11 +1,14 @@
 package backupcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
+	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -24,6 +27,43 @@ type host struct {
 	ready bool
 	// run runs etcd-member there.
 	run func(ctx context.Context, stdout, stderr io.Writer, arguments ...string) error
+}
+
+var errSilent = errors.New("it did not answer in time")
+
+// stream runs etcd-member, and gives up if that sends nothing for a time. It does not wait for the exec to return,
+// which can hang while it connects.
+func (h host) stream(ctx context.Context, timeout time.Duration, read func(io.Reader) error, arguments ...string) error {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	in, out := io.Pipe()
+	context.AfterFunc(ctx, func() { _ = out.CloseWithError(context.Cause(ctx)) })
+	go func() {
+		var stderr strings.Builder
+		err := h.run(ctx, out, &stderr, arguments...)
+		if err != nil && ctx.Err() == nil && stderr.Len() > 0 {
+			err = fmt.Errorf("%w: %s", err, strings.TrimSpace(stderr.String()))
+		}
+		_ = out.CloseWithError(cmp.Or(context.Cause(ctx), err))
+	}()
+	from := idleReader{in, timeout, func() { cancel(errSilent) }}
+	if err := read(from); err != nil {
+		return err
+	}
+	_, err := io.Copy(io.Discard, from)
+	return err
+}
+
+// idleReader calls expire if a read takes longer than timeout.
+type idleReader struct {
+	from    io.Reader
+	timeout time.Duration
+	expire  func()
+}
+
+func (r idleReader) Read(p []byte) (int, error) {
+	defer time.AfterFunc(r.timeout, r.expire).Stop()
+	return r.from.Read(p)
 }
 
 // findHosts returns the hosts, with the oldest pod first: that is the least likely to be a learner. Arbiters come last,

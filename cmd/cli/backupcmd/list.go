@@ -1,12 +1,11 @@
 package backupcmd
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
+	"io"
 	"strings"
 	"sync"
 	"time"
@@ -18,8 +17,12 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 )
 
-// listTimeout includes the host's requests to the bucket.
-const listTimeout = 2 * time.Minute
+const (
+	// listTimeout includes the host's requests to the bucket.
+	listTimeout = 2 * time.Minute
+	// hostTimeout is how long a host may be silent while another one answers.
+	hostTimeout = 8 * time.Second
+)
 
 // NewList returns `backups`.
 func NewList(connection *command.Connection) *cobra.Command {
@@ -78,33 +81,42 @@ takes the flags of verify, and needs only --settings.`,
 	return c
 }
 
-// list has each host list the bucket too, so that one host which reaches it is enough.
+// list has each host that answers list the bucket too, so that one host which reaches it is enough.
 func list(ctx context.Context, hosts []host) backupfile.List {
-	return backupfile.Merge(ask(ctx, hosts)...)
+	answering, _, silent := ask(ctx, hosts, hostTimeout, "--offsite=false")
+	_, lists, failed := ask(ctx, answering, listTimeout)
+	return backupfile.Merge(append(lists, silent, failed)...)
 }
 
-// ask asks all hosts at once.
-func ask(ctx context.Context, hosts []host, flags ...string) []backupfile.List {
-	ctx, cancel := context.WithTimeout(ctx, listTimeout)
-	defer cancel()
-	lists := make([]backupfile.List, len(hosts))
+// ask asks all hosts at once. After the first answer, the others have a grace period. It returns those that have
+// answered with their lists, and a list with the problems of the others.
+func ask(ctx context.Context, hosts []host, grace time.Duration, flags ...string) (answering []host, lists []backupfile.List, missing backupfile.List) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	late := time.AfterFunc(listTimeout, func() { cancel(errSilent) })
+	defer late.Stop()
+	hurry := sync.OnceFunc(func() { late.Reset(grace) })
+	answers, failures := make([]backupfile.List, len(hosts)), make([]error, len(hosts))
 	var asking sync.WaitGroup
 	for i, h := range hosts {
 		asking.Go(func() {
-			var stdout, stderr bytes.Buffer
-			err := h.run(ctx, &stdout, &stderr, append([]string{"list-backups", "--json"}, flags...)...)
-			if err == nil {
-				err = json.Unmarshal(stdout.Bytes(), &lists[i])
+			read := func(from io.Reader) error { return json.NewDecoder(from).Decode(&answers[i]) }
+			err := h.stream(ctx, listTimeout, read, append([]string{"list-backups", "--json"}, flags...)...)
+			if err == nil && answers[i].Format != backupfile.ListFormat {
+				err = fmt.Errorf("it answers in the format %q; use a newer plugin", answers[i].Format)
 			}
-			if err == nil && lists[i].Format != backupfile.ListFormat {
-				err = fmt.Errorf("it answers in the format %q; use a newer plugin", lists[i].Format)
-			}
-			if err != nil {
-				cause := slices.DeleteFunc([]string{err.Error(), strings.TrimSpace(stderr.String())}, func(s string) bool { return s == "" })
-				lists[i] = backupfile.List{Problems: []string{"the backups of " + h.node + " are unknown: " + strings.Join(cause, ": ")}}
+			if failures[i] = err; err == nil {
+				hurry()
 			}
 		})
 	}
 	asking.Wait()
-	return lists
+	for i, h := range hosts {
+		if failures[i] != nil {
+			missing.Problems = append(missing.Problems, "the backups of "+h.node+" are unknown: "+failures[i].Error())
+		} else {
+			answering, lists = append(answering, h), append(lists, answers[i])
+		}
+	}
+	return answering, lists, missing
 }

@@ -1,13 +1,10 @@
 package backupcmd
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
@@ -26,20 +23,26 @@ type Shelf struct {
 	Connection *command.Connection
 	Log        io.Writer
 
-	hosts []host
+	// hosts are those that still answer. lists is what they have said, and missing why others have not.
+	hosts   []host
+	lists   []backupfile.List
+	missing backupfile.List
+	asked   bool
 }
 
-// List implements backupfile.Shelf.
+// List implements backupfile.Shelf. It asks the hosts only once.
 func (s *Shelf) List(ctx context.Context, _, _ time.Time) (all backupfile.List, err error) {
-	if s.hosts == nil {
-		if s.hosts, err = findHosts(ctx, s.Connection); err != nil {
+	if !s.asked {
+		hosts, err := findHosts(ctx, s.Connection)
+		if err != nil {
 			return all, err
 		}
 		time.Sleep(flushed)
+		s.hosts, s.lists, s.missing = ask(ctx, hosts, hostTimeout, "--offsite=false")
+		s.asked = true
 	}
-	lists := ask(ctx, s.hosts, "--offsite=false")
-	all = backupfile.Merge(lists...)
-	for _, l := range lists {
+	all = backupfile.Merge(append(s.lists, s.missing)...)
+	for _, l := range s.lists {
 		all.Segments = append(all.Segments, l.Segments...)
 	}
 	// A requested one may be encrypted, or share its directory with others.
@@ -49,27 +52,37 @@ func (s *Shelf) List(ctx context.Context, _, _ time.Time) (all backupfile.List, 
 
 // Fetch implements backupfile.Shelf.
 func (s *Shelf) Fetch(ctx context.Context, node string, locations []string, directory string) error {
+	read := func(from io.Reader) error { return backupfile.Receive(from, directory, s.Log) }
+	for some := range slices.Chunk(locations, filesPerExec) {
+		if err := s.stream(ctx, node, listTimeout, read, append([]string{"send-backups", "--"}, some...)...); err != nil {
+			return fmt.Errorf("%w; run the command again", err)
+		}
+	}
+	return nil
+}
+
+// CanScan implements backupfile.Scanner.
+func (s *Shelf) CanScan() bool {
+	return !slices.ContainsFunc(s.lists, func(l backupfile.List) bool { return l.Scans != backupfile.ScanFormat })
+}
+
+// Scan implements backupfile.Scanner.
+func (s *Shelf) Scan(ctx context.Context, node, request string, read func(io.Reader) error) error {
+	timeout := hostTimeout
+	if len(s.hosts) == 1 {
+		timeout = listTimeout
+	}
+	return s.stream(ctx, node, timeout, read, "send-changes", request)
+}
+
+func (s *Shelf) stream(ctx context.Context, node string, timeout time.Duration, read func(io.Reader) error, arguments ...string) error {
 	i := slices.IndexFunc(s.hosts, func(h host) bool { return h.node == node })
 	if i < 0 {
 		return fmt.Errorf("node %q has no etcd pod", node)
 	}
-	for some := range slices.Chunk(locations, filesPerExec) {
-		in, out := io.Pipe()
-		var stderr bytes.Buffer
-		sent := make(chan error)
-		go func() {
-			err := s.hosts[i].run(ctx, out, &stderr, append([]string{"send-backups", "--"}, some...)...)
-			_ = out.CloseWithError(err)
-			sent <- err
-		}()
-		err := backupfile.Receive(in, directory, s.Log)
-		if err == nil {
-			_, err = io.Copy(io.Discard, in)
-		}
-		_ = in.CloseWithError(err)
-		if err = cmp.Or(err, <-sent); err != nil {
-			return fmt.Errorf("fetch from node %s: %w: %s; run the command again", node, err, strings.TrimSpace(stderr.String()))
-		}
+	if err := s.hosts[i].stream(ctx, timeout, read, arguments...); err != nil {
+		s.hosts = slices.Delete(s.hosts, i, i+1)
+		return fmt.Errorf("fetch from node %s: %w", node, err)
 	}
 	return nil
 }

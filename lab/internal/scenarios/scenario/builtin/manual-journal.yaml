@@ -1,6 +1,6 @@
 # The commands are those of the manual; a test compares them.
 name: manual-journal
-about: A namespace that no backup has comes back from the journal, an object goes back to an earlier second, and then the whole cluster does.
+about: A namespace and an application that no backup has come back from the journal, an object goes back to an earlier second, and then the whole cluster does.
 control-planes: 3
 operator-pod: true
 load: {clients: 4, writes: 200}
@@ -59,6 +59,62 @@ steps:
       oc create -f shop.yaml
       oc get -n shop configmap/prices secret/till deployment/web
       oc create configmap later
+# An application is deleted by its manifest, and comes back without anyone naming it.
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      exec >>log/journal.txt 2>&1
+      cat >app.yaml <<END
+      kind: List
+      apiVersion: v1
+      items:
+      - {apiVersion: v1, kind: Namespace, metadata: {name: front}}
+      - {apiVersion: v1, kind: Namespace, metadata: {name: back}}
+      - apiVersion: apiextensions.k8s.io/v1
+        kind: CustomResourceDefinition
+        metadata: {name: pools.example.com}
+        spec:
+          group: example.com
+          scope: Namespaced
+          names: {plural: pools, kind: Pool}
+          versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+      - {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: pools}}
+      - apiVersion: rbac.authorization.k8s.io/v1
+        kind: ClusterRoleBinding
+        metadata: {name: pools}
+        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: pools}
+      - {apiVersion: v1, kind: ServiceAccount, metadata: {name: web, namespace: front}}
+      - {apiVersion: v1, kind: Secret, metadata: {name: login, namespace: back}, stringData: {code: "7"}}
+      END
+      oc apply -f app.yaml
+      oc wait --for=condition=Established crd/pools.example.com
+      oc create configmap uploads -n back
+      echo '{"apiVersion": "example.com/v1", "kind": "Pool", "metadata": {"name": "blue"}}' | oc create -n shop -f -
+    within: 1m
+- run: {command: [oc, delete, -f, app.yaml, --ignore-not-found], within: 2m}
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      exec >>log/journal.txt 2>&1
+      oc etcd deleted --since '1h ago' | tee deleted.txt
+      read -r _ _ _ _ range _ time _ < <(sed -n '/namespaces.front/,$$p' deleted.txt | grep -m1 'oc etcd recover')
+      oc etcd recover --deletion $$range --since $$time --secrets > undo.yaml
+    within: 2m
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      exec >>log/journal.txt 2>&1
+      oc create -f undo.yaml || true
+      oc get -f app.yaml
+      oc get -n back configmap/uploads
+      oc get -n shop pool/blue
+    within: 1m
 - run: {command: [oc, wait, etcd, cluster, --for=condition=EtcdJournalCurrent, --timeout=2m], within: 3m}
 - run:
     command:

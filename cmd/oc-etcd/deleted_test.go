@@ -1,0 +1,236 @@
+package main
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"sigs.k8s.io/yaml"
+)
+
+const (
+	widgets     = "apiextensions.k8s.io/customresourcedefinitions/widgets.example.com"
+	widgetsSpec = "spec: {names: {shortNames: [wd]}, versions: [{name: v1, served: true}]}"
+	terminating = "deletionTimestamp: '2026-03-01T12:00:00Z'"
+)
+
+// add writes an object, with more metadata and fields in YAML.
+func (s shop) add(key, kind, metadata, fields string) {
+	value, err := yaml.YAMLToJSON(fmt.Appendf(nil, "{apiVersion: v1, kind: %s, metadata: {name: %s, %s}, %s}", kind, path.Base(key), metadata, fields))
+	check(s.t, err)
+	s.Put("/kubernetes.io/"+key, string(value))
+}
+
+// remove deletes objects, and lets some seconds pass.
+func (s shop) remove(seconds int, keys ...string) {
+	for _, key := range keys {
+		s.Put("/kubernetes.io/"+key, "")
+	}
+	s.Pass(seconds)
+}
+
+func ownedBy(kind, name string) string {
+	return fmt.Sprintf("ownerReferences: [{kind: %s, name: %s, controller: true}]", kind, name)
+}
+
+// commands returns those that a command advises.
+func (s shop) commands(arguments string) []string {
+	_, out, log := runAmong(s.t, nil, append(strings.Fields(arguments), "--from", s.Directory)...)
+	return regexp.MustCompile(`recover --deletion .*`).FindAllString(out+log, -1)
+}
+
+func TestDeletedGroupsWhatOneCommandTookAndItAllComesBack(t *testing.T) {
+	s := newShop(t)
+	s.namespace("")
+	s.add("namespaces/tenant", "Namespace", "", "")
+	s.add(widgets, "CustomResourceDefinition", "", widgetsSpec)
+	s.add("example.com/widgets/tenant/blue", "Widget", "", "")
+	s.add("clusterroles/reader", "ClusterRole", "", "")
+	s.add("validatingwebhookconfigurations/hook", "ValidatingWebhookConfiguration", "", "")
+	s.add("deployments/tenant/web", "Deployment", "", "")
+	s.add("replicasets/tenant/web-1", "ReplicaSet", ownedBy("Deployment", "web"), "")
+	s.add("pods/tenant/web-1-a", "Pod", ownedBy("ReplicaSet", "web-1"), "")
+	s.add("configmaps/tenant/of-web", "ConfigMap", ownedBy("Deployment", "web"), "")
+	s.add("secrets/tenant/unrelated", "Secret", "", "")
+	s.prices("one")
+	s.BackUp()
+	s.Pass(100)
+	s.prices("two")
+	s.remove(10, "pods/tenant/web-1-a", "events/tenant/e", "leases/tenant/l")
+	s.namespace(dying)
+	s.add(widgets, "CustomResourceDefinition", terminating, widgetsSpec)
+	s.remove(1, "example.com/widgets/tenant/blue", widgets)
+	s.remove(6, "clusterroles/reader", "validatingwebhookconfigurations/hook", "deployments/tenant/web")
+	s.remove(1, "secrets/tenant/unrelated")
+	s.prices("torn-down")
+	s.remove(9, "configmaps/shop/prices", "namespaces/shop", "replicasets/tenant/web-1", "configmaps/tenant/of-web")
+	s.wants("deleted", 0, "12:01:55Z  8 objects: 2 configmaps", "namespaces/shop", "blue in tenant", "--deletion", "1 object: 1 secrets",
+		"Routine.*: 1 events, 1 leases, 1 pods, 1 replicasets", "!web-1", "!WARNING")
+	s.wants("deleted -n shop", 0, "8 objects", "!unrelated")
+	s.wants("deleted --until 2026-03-01T12:01:50Z", 0, ": 0.", "1 events")
+	s.wants("deleted --since 2026-03-01T12:02:08Z", 0, ": 0.", "none")
+	s.wants("deleted --since 2026-03-01T11:00:00Z", 0, "WARNING: the journal does not reach back")
+	all := s.commands("deleted")[0]
+	s.wants(all, 0, "name: shop", "name: widgets", "name: reader", "tea: two", "name: of-web", "name: blue", "name: web\n", "name: hook",
+		"printed: 8", "!unrelated", "!WARNING", "!deletionTimestamp")
+	s.wants(all+" -n tenant", 0, "name: blue", "!tea:", "(?s)not printed.*clusterroles/reader")
+	s.wants("recover --deletion 1-2", 1, "no deletion of revisions 1 to 2")
+	s.wants("recover -n shop --before-deletion", 0, "printed: 2", "(?s)at the same time.*blue in tenant, clusterroles/reader")
+	s.wants("recover --before-deletion crd/widgets.example.com", 0, "name: widgets", "name: blue", "printed: 2")
+	s.wants("recover --before-deletion -n tenant wd/blue pod/web-1-a", 0, "name: blue", "name: web-1-a")
+	s.wants("recover --before-deletion -n tenant secret/typo", 1, "secrets/unrelated")
+	s.wants("recover --at 2026-03-01T12:01:00Z -n tenant secret/unrelatd", 1, "closest names are: unrelated")
+}
+
+func TestEachObjectGetsItsLastValueAndOtherDeletionsAreListed(t *testing.T) {
+	s := newShop(t)
+	login := func(password string) { s.add("secrets/shop/login", "Secret", "", "data: {p: "+password+"}") }
+	s.namespace("")
+	s.add("services/specs/shop/uninstalled", "Service", "", "")
+	login("first")
+	s.prices("one")
+	s.remove(90, "services/specs/shop/uninstalled")
+	s.namespace(dying)
+	s.Pass(5)
+	s.wants("recover -n shop --before-deletion secret/login", 0, "p: first", "!oc replace")
+	s.remove(5, "secrets/shop/login", "configmaps/shop/prices", "namespaces/shop")
+	s.wants("recover -n shop --before-deletion", 0, "(?s)more was deleted at 2026-03-01T12:00:04Z.*services/uninstalled")
+	s.wants(s.commands("deleted")[0], 0, "name: uninstalled", "namespace of these no longer exists")
+	s.namespace("")
+	s.Pass(1)
+	s.BackUp()
+	login("second")
+	login("third")
+	s.remove(5, "secrets/shop/login")
+	s.wants("recover -n shop --before-deletion cm/prices secret/login", 0, "p: third", "tea: one", `more than once.*12:01:34Z: secrets/login \(--revision 7\)`)
+	s.wants("recover -n shop --revision 7 secret/login", 0, "p: first")
+	s.wants("recover -n shop --before-deletion cm,secret", 0, "p: third", "(?s)not printed.*configmaps/prices", "!tea:")
+	s.remove(1, "namespaces/shop")
+	s.wants("recover -n shop --before-deletion", 0, "printed: 1", "more than once.*of 3 objects, was at 2026-03-01T12:01:34Z")
+	s.wants(s.commands("recover -n shop --before-deletion")[1], 0, "p: first", "tea: one")
+}
+
+func TestWhatTheJournalLacksOfADeletionIsSaid(t *testing.T) {
+	s := newShop(t)
+	s.Stop()
+	s.namespace("")
+	s.prices("one")
+	s.namespace(dying)
+	s.Record()
+	s.Pass(10)
+	s.wants("deleted", 0, "changes since .* are not read")
+	s.BackUp()
+	s.remove(5, "configmaps/shop/prices", "namespaces/shop")
+	s.wants("deleted", 0, "before 2026.* 2 objects", "objects may be missing", "has a gap")
+	for _, command := range append(s.commands("deleted"), "recover -n shop --before-deletion") {
+		s.wants(command, 0, "kind: Namespace", "tea: one", "objects may be missing")
+	}
+}
+
+func TestManyNamespacesComeBackTogether(t *testing.T) {
+	s := newShop(t)
+	for i := range 50 {
+		namespace, role := fmt.Sprint("namespaces/n", i), fmt.Sprintf("roles/n%d/r", i)
+		s.add(namespace, "Namespace", "", "")
+		s.add(role, "Role", "", "")
+		s.add(namespace, "Namespace", terminating, "")
+		s.remove(1, role, namespace)
+	}
+	s.wants("deleted", 0, "100 objects", "and 88 more")
+	s.wants("deleted --all", 0, "roles/r in n49")
+	s.wants(s.commands("deleted")[0], 0, "printed: 100")
+}
+
+func TestVolumesAreJudgedAtTheJournalsEnd(t *testing.T) {
+	s := newShop(t)
+	volume := func(policy, claim string) string {
+		s.add("persistentvolumes/disk", "PersistentVolume", "",
+			"spec: {persistentVolumeReclaimPolicy: "+policy+", claimRef: {namespace: shop, name: "+claim+", uid: u1}}")
+		return s.Pass(1).Format(time.RFC3339)
+	}
+	s.namespace("")
+	s.add("persistentvolumeclaims/shop/data", "PersistentVolumeClaim", "uid: u1", "spec: {volumeName: disk}, status: {phase: Bound}")
+	at := "recover --at " + volume("Delete", "data")
+	s.wants(at+" pv/disk", 0, "uid: u1", "Policy: Delete", "oc replace")
+	s.wants(at+" -n shop pvc/data", 0, "volumeName: disk", "!EMPTY")
+	s.wants("recover pv/disk --from "+s.BackUp(), 0, "uid: u1", "Policy: Retain", "was Delete")
+	s.namespace(dying)
+	s.remove(1, "persistentvolumeclaims/shop/data", "namespaces/shop")
+	both := func(texts ...string) {
+		t.Helper()
+		s.wants("recover -n shop --before-deletion", 0, texts...)
+		s.wants(at+" -n shop pvc/data", 0, texts...)
+	}
+	both("EMPTY.*still exist", "!volumeName")
+	volume("Retain", "data")
+	both("volumeName: disk", "!uid: u1", "!EMPTY")
+	s.wants(at+" pv/disk", 0, "Policy: Retain", "could delete the disk", "!uid: u1")
+	volume("Retain", "other")
+	both("EMPTY.*other claims", "!volumeName")
+	volume("Retain", "data")
+	s.remove(5, "persistentvolumes/disk")
+	both("WARNING: the volumes of these claims no longer exist")
+	volume("Delete", "data")
+	s.remove(1, "persistentvolumes/disk")
+	both("EMPTY.*no longer exist", "!volumeName")
+	commands := s.commands("deleted")
+	s.wants(commands[len(commands)-1], 1, "their disks were deleted", "!kind:")
+}
+
+func TestSharedUserIDsAndPrivateKeysAreNamed(t *testing.T) {
+	s := newShop(t)
+	const label = "annotations: {openshift.io/sa.scc.mcs: 's0:c26,c5'}"
+	s.add("namespaces/shop", "Namespace", label, "")
+	s.add("routes/shop/web", "Route", "annotations: {kubectl.kubernetes.io/last-applied-configuration: PRIVATE}", "spec: {host: a, tls: {key: PRIVATE}}")
+	s.add("oauth/accesstokens/t", "OAuthAccessToken", "", "refreshToken: PRIVATE")
+	s.delete()
+	s.wants("history -n shop route/web --diff", 0, "host: a", "!PRIVATE")
+	s.wants("history oauthaccesstoken/t --diff", 0, "refreshToken", "!PRIVATE")
+	s.wants("recover -n shop --before-deletion", 0, "--secrets was not given: routes/web", "SELinux label, which OpenShift may", "!PRIVATE")
+	s.add("namespaces/newcomer", "Namespace", label, "")
+	s.Pass(1)
+	s.wants("recover -n shop --before-deletion --all", 0, "key: PRIVATE", "confidential.*routes/web", "WARNING.*SELinux.*shared with newcomer")
+	s.wants("recover ns/shop --revision 3", 0, "shared with newcomer")
+}
+
+// awkward returns specs of nearly the size that etcd accepts. Those of two versions differ throughout.
+func awkward(version string) map[string]string {
+	nest := func(depth int, inner string) string {
+		return strings.Repeat(`{"":`, depth) + inner + strings.Repeat("}", depth)
+	}
+	list := func(item string) string {
+		return "[" + strings.Repeat(item+",", 1_400_000/(len(item)+1)) + version + "]"
+	}
+	var lines, keys strings.Builder
+	for i := range 90_000 {
+		fmt.Fprintf(&lines, `%x\n%s%[1]x\n`, i, version)
+		fmt.Fprintf(&keys, `"%x":%s,`, i, version)
+	}
+	return map[string]string{
+		"deep": nest(5000, list(version)), "maps": list(nest(50, version)), "lists": list("[[[[[[[[]]]]]]]]"), "keys": "{" + keys.String() + `"":0}`,
+		"lines": `"` + lines.String() + `"`, "same-lines": `"` + strings.Repeat(version+`\n`, 450_000) + `"`,
+		"words": nest(500, `"`+strings.Repeat(version+" ", 700_000)+`."`),
+	}
+}
+
+func awkwardWidget(name, spec string) (key, value string) {
+	return "/kubernetes.io/example.com/widgets/shop/" + name, `{"apiVersion":"a/v1","kind":"Widget","metadata":{"name":"` + name + `"},"spec":` + spec + "}"
+}
+
+// BenchmarkAwkwardObjects measures their time and memory.
+func TestNoObjectBlowsUpTheOutput(t *testing.T) {
+	specs := awkward("1")
+	for _, name := range []string{"deep", "maps", "words"} {
+		s := newShop(t)
+		s.Put(awkwardWidget(name, specs[name]))
+		s.Pass(1)
+		s.wants("history -n shop --diff widget/"+name, 0, "too large to compare")
+		status, out, log := runAmong(t, nil, "recover", "-n", "shop", "--at", "latest", "--from", s.Directory)
+		if status != 0 || len(out) > 2<<20 || !strings.Contains(out, specs[name]) {
+			t.Errorf("%s: status %d, %d bytes\n%s", name, status, len(out), log)
+		}
+	}
+}

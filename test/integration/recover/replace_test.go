@@ -1,0 +1,161 @@
+//go:build integration
+
+package recover
+
+import (
+	"fmt"
+	"io"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/openshift/cluster-etcd-operator/internal/database"
+	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
+	"github.com/openshift/cluster-etcd-operator/test/integration/kube"
+	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
+)
+
+// journaled is a cluster whose history is copied into a journal.
+type journaled struct {
+	*kube.Cluster
+	t      *testing.T
+	host   *snapshottest.Host
+	copied int64
+}
+
+func (c *journaled) oc(input, line string) string {
+	c.t.Helper()
+	command := c.Command(c.t.Context(), "kubernetes", strings.Fields("kubectl "+line)...)
+	command.Stdin = strings.NewReader(input)
+	return run(c.t, command)
+}
+
+// record returns a time that has all changes so far.
+func (c *journaled) record() string {
+	snapshot := filepath.Join(c.t.TempDir(), "db")
+	must(c.t, c.Command(c.t.Context(), "etcdctl", "snapshot", "save", snapshot).Run())
+	contents, err := keyspace.Walk(c.t.Context(), snapshot, io.Discard, func(change database.Change) error {
+		if change.Revision > c.copied {
+			c.host.Put(string(change.Key), string(change.Value))
+		}
+		return nil
+	})
+	must(c.t, err)
+	c.copied = contents.Revision
+	return c.host.Pass(10).Add(-2 * time.Second).Format(time.RFC3339)
+}
+
+func (c *journaled) plugin(line string) string {
+	c.t.Helper()
+	c.record()
+	return run(c.t, exec.CommandContext(c.t.Context(), plugin, append(strings.Fields(line), "--from", c.host.Directory)...))
+}
+
+func (c *journaled) define(group, kind, scope string) {
+	c.oc(fmt.Sprintf(`{"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+		"metadata": {"name": "%[1]ss.%[2]s", "annotations": {"api-approved.kubernetes.io": "unapproved"}},
+		"spec": {"group": %[2]q, "scope": %[4]q, "names": {"plural": "%[1]ss", "kind": %[3]q}, "versions": [{"name": "v1", "served": true,
+		"storage": true, "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}`,
+		strings.ToLower(kind), group, kind, scope), "create -f -")
+}
+
+func TestNoDocumentedCommandHarmsALiveObject(t *testing.T) {
+	t.Parallel()
+	cluster, err := kube.StartWith(t.Context(), kube.Options{
+		APIServerFlags: []string{"--etcd-prefix=kubernetes.io", "--etcd-compaction-interval=0"},
+		Controllers: []string{
+			"namespace", "garbagecollector", "deployment", "replicaset", "statefulset", "job", "endpoint", "endpointslice",
+			"persistentvolume-binder", "pvc-protection", "pv-protection",
+		},
+	})
+	if cluster != nil {
+		defer cluster.Stop()
+	}
+	must(t, err)
+	c := &journaled{Cluster: cluster, t: t, host: snapshottest.NewHost(t, t.TempDir(), time.Now().Add(-time.Hour))}
+	c.host.BackUp()
+	c.define("operators.coreos.com", "Subscription", "Namespaced")
+	c.define("cdi.kubevirt.io", "DataVolume", "Namespaced")
+	c.define("snapshot.storage.k8s.io", "VolumeSnapshot", "Namespaced")
+	c.define("snapshot.storage.k8s.io", "VolumeSnapshotContent", "Cluster")
+	c.oc("", "apply -f testdata/definition.yaml")
+	c.oc("", "wait --for=condition=Established -f testdata/definition.yaml")
+	const files, wait = " -f testdata/shop.yaml -f testdata/live.yaml", "wait --timeout=2m -n shop --for=jsonpath="
+	c.oc("", "apply"+files)
+	c.oc("", wait+"{.status.phase}=Bound pvc/data-db-0 pv/disk")
+	c.oc("", wait+"{.metadata.ownerReferences[0].name}=db pvc/data-db-0")
+	c.oc("", wait+"{.status.replicas}=1 deployment/checkout deployment/web statefulset/db")
+	good := "recover --at " + c.record()
+
+	// What the cluster has done since must stay.
+	c.oc(`{"apiVersion": "v1", "kind": "Binding", "metadata": {"name": "bare"}, "target": {"name": "a"}}`, "create -n shop -f -")
+	c.oc("", `patch -n shop cm/ca -p {"data":{"service-ca.crt":"new"}}`)
+	c.oc("", `patch -n shop secret/token -p {"data":{"token":"Yg=="}}`)
+	c.oc("", `patch -n shop sa/ci -p {"imagePullSecrets":[{"name":"registry"},{"name":"ci-dockercfg-z4z4z"}]}`)
+	c.oc("", "annotate namespace shop openshift.io/sa.scc.uid-range=1000680000/10000")
+	state := func() []unstructured.Unstructured {
+		var list unstructured.UnstructuredList
+		must(t, list.UnmarshalJSON([]byte(c.oc("", "get -o json -f testdata/definition.yaml"+files))))
+		for _, o := range list.Items {
+			for _, path := range []string{"status", "metadata resourceVersion", "metadata generation", "spec claimRef resourceVersion"} {
+				unstructured.RemoveNestedField(o.Object, strings.Fields(path)...)
+			}
+			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration")
+			if len(o.GetAnnotations()) == 0 {
+				o.SetAnnotations(nil)
+			}
+		}
+		return list.Items
+	}
+	before, names := state(), map[string]string{}
+	for _, o := range before {
+		names[o.GetNamespace()] += " " + o.GetKind() + "/" + o.GetName()
+	}
+	c.oc("", "label mistake=yes"+files)
+	c.oc("", `patch pv/disk -p {"spec":{"persistentVolumeReclaimPolicy":"Delete"}}`)
+	for namespace, objects := range names {
+		c.oc(c.plugin(good+" --namespace="+namespace+objects), "replace -f -")
+	}
+	if diff := cmp.Diff(before, state()); diff != "" {
+		t.Errorf("(-before +after):\n%s", diff)
+	}
+
+	c.oc("", "apply -f testdata/shop.yaml")
+	if diff := cmp.Diff(before, state()); diff != "" {
+		t.Errorf("after the next deployment (-before +after):\n%s", diff)
+	}
+
+	// A volume that hangs in Terminating keeps its claim and its protection. Once it is gone, it comes back to that claim.
+	c.oc("", "delete pv/disk --wait=false")
+	for _, command := range []string{good, "recover --before-deletion"} {
+		got := c.oc(c.plugin(command+" pv/disk"), "replace -f - -o jsonpath={.spec.claimRef.uid},{.metadata.finalizers[0]}")
+		if want := c.oc("", "get -n shop pvc/data-db-0 -o jsonpath={.metadata.uid}") + ",kubernetes.io/pv-protection"; got != want {
+			t.Errorf("%s: got %s, want %s", command, got, want)
+		}
+	}
+	c.oc("", `patch pv/disk -p {"metadata":{"finalizers":null}}`)
+	c.oc("", wait+"{.status.phase}=Lost pvc/data-db-0")
+	c.oc(c.plugin("recover --before-deletion pv/disk"), "create -f -")
+	c.oc("", wait+"{.status.phase}=Bound pvc/data-db-0 pv/disk")
+
+	// All of them can be created too. No kubelet is there to end the pod.
+	c.record()
+	c.oc("", "delete --wait=false"+files)
+	c.oc("", "delete -n shop pod/bare --force")
+	c.oc("", "wait --timeout=3m --for=delete namespace/shop pv/disk")
+	listed := c.plugin("deleted --all")
+	if t.Log(listed); strings.Contains(listed, "replicasets/") || strings.Contains(listed, "pods/web") {
+		t.Error("routine deletions are listed")
+	}
+	commands := regexp.MustCompile(`recover --deletion .*`).FindAllString(listed, -1)
+	c.oc(c.plugin(commands[len(commands)-1]), "create -f -")
+	c.oc("", wait+"{.status.phase}=Bound pvc/data-db-0 pv/disk")
+	c.oc("", "get volumesnapshotcontent/content-recovered")
+	c.oc("", "get -n shop"+names["shop"])
+}
