@@ -51,7 +51,7 @@ Run it as root, from ` + hostFolder + `/bin. Do not run the pod-only commands yo
 	root.Example = strings.Join(examples, "\n")
 	for _, command := range []*cobra.Command{
 		startCommand(), compareCommand(), leaveCommand(), healthCommand(), metricsCommand(), tryCommand(), installCommand(),
-		installBinaryCommand(), pruneCommand(), sendBackupsCommand(),
+		installBinaryCommand(), pruneCommand(), sendBackupsCommand(), sendChangesCommand(),
 	} {
 		command.GroupID, command.Long = "pod", command.Short+".\nA pod runs this command. Do not run it yourself."
 		root.AddCommand(command)

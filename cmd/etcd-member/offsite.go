@@ -75,7 +75,7 @@ func listBackupsCommand() *cobra.Command {
 			own := backup.List(c, backups)
 			list := backupfile.Merge(own, copies)
 			if asJSON {
-				list.Segments = own.Segments
+				list.Segments, list.Scans = own.Segments, backupfile.ScanFormat
 				return json.NewEncoder(os.Stdout).Encode(list)
 			}
 			return list.Print(os.Stdout, c.Now())
@@ -93,6 +93,17 @@ func sendBackupsCommand() *cobra.Command {
 		Args:  cobra.MinimumNArgs(1),
 		RunE: func(_ *cobra.Command, paths []string) error {
 			return start.InBackground(func() error { return backupfile.Send(os.Stdout, backups, paths) })
+		},
+	}
+}
+
+func sendChangesCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "send-changes REQUEST",
+		Short: "Write some keys and the deletions in the journal to standard output, for oc etcd",
+		Args:  cobra.ExactArgs(1),
+		RunE: func(command *cobra.Command, arguments []string) error {
+			return start.InBackground(func() error { return backupfile.SendChanges(command.Context(), os.Stdout, backups, arguments[0]) })
 		},
 	}
 }
