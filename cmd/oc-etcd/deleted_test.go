@@ -128,6 +128,11 @@ func TestWhatTheJournalLacksOfADeletionIsSaid(t *testing.T) {
 	for _, command := range append(s.commands("deleted"), "recover -n shop --before-deletion") {
 		s.wants(command, 0, "kind: Namespace", "tea: one", "objects may be missing")
 	}
+	s.Stop()
+	s.Pass(100)
+	s.namespace("")
+	s.BackUp()
+	s.wants("recover -n shop --at latest", 1, "later changes are not read. Backup")
 }
 
 func TestManyNamespacesComeBackTogether(t *testing.T) {

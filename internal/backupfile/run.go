@@ -72,6 +72,10 @@ func (p *Past) runs(ctx context.Context, since time.Time) (all []Run, l List, er
 				"After a restore or a gap, the hosts take one within ten minutes.\n", stretch.From.Format(time.RFC3339))
 		}
 	}
+	if n := len(stretches) - 1; n >= 0 && len(l.Backups) > 0 && l.Backups[0].Time.Sub(stretches[n].To) > time.Minute {
+		fmt.Fprintf(p.log(), "WARNING: the journal ends at %s, and later changes are not read. Backup %s has some of them.\n",
+			stretches[n].To.Format(time.RFC3339), escape(l.Backups[0].Location))
+	}
 	return all, l, nil
 }
 

@@ -139,6 +139,8 @@ func (r *recovery) madeByPlatform(k keyspace.Key, o *object) bool {
 	case "endpoints":
 		service, err := r.get(keyspace.Key{Type: "services", Namespace: k.Namespace, Name: k.Name})
 		return err == nil && len(service.section("spec", "selector")) > 0
+	case "apiservices.apiregistration.k8s.io":
+		return o.label("kube-aggregator.kubernetes.io/automanaged") != ""
 	case "pods":
 		return o.annotation("kubernetes.io/config.mirror") != ""
 	case "secrets":

@@ -380,3 +380,9 @@ func TestADeletedNamespaceComesFromTheHistory(t *testing.T) {
 	got.want(t, "Namespace/shop ConfigMap/prices", deleted+": configmaps/earlier, persistentvolumeclaims/data, pods/bare\n")
 	got.has(t, "ConfigMap/prices", "data", "{a: new}")
 }
+
+func TestTheAPIServiceOfACRDIsLeftToTheAPIServer(t *testing.T) {
+	const path, kind = "apiregistration.k8s.io/apiservices/", "apiregistration.k8s.io/v1 APIService"
+	newWorld(t).add(path+"of-a-crd", kind, `labels: {kube-aggregator.kubernetes.io/automanaged: "true"}`, "").add(path+"mine", kind, "", "").
+		recover(asking(t, "", "apiservices")).want(t, "APIService/mine", remade)
+}
