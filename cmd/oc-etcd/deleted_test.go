@@ -159,7 +159,7 @@ func TestVolumesAreJudgedAtTheJournalsEnd(t *testing.T) {
 	s.namespace("")
 	s.add("persistentvolumeclaims/shop/data", "PersistentVolumeClaim", "uid: u1", "spec: {volumeName: disk}, status: {phase: Bound}")
 	at := "recover --at " + volume("Delete", "data")
-	s.wants(at+" pv/disk", 0, "uid: u1", "Policy: Delete", "oc replace")
+	s.wants(at+" pv/disk", 0, "uid: u1", "Policy: Retain", "oc replace", "journal is not current")
 	s.wants(at+" -n shop pvc/data", 0, "volumeName: disk", "!EMPTY")
 	s.wants("recover pv/disk --from "+s.BackUp(), 0, "uid: u1", "Policy: Retain", "was Delete")
 	s.namespace(dying)
@@ -199,6 +199,29 @@ func TestSharedUserIDsAndPrivateKeysAreNamed(t *testing.T) {
 	s.Pass(1)
 	s.wants("recover -n shop --before-deletion --all", 0, "key: PRIVATE", "confidential.*routes/web", "WARNING.*SELinux.*shared with newcomer")
 	s.wants("recover ns/shop --revision 3", 0, "shared with newcomer")
+}
+
+func TestWhatWasMadeAgainIsNotHarmed(t *testing.T) {
+	s := newShop(t)
+	s.Now = time.Now().Add(-time.Minute)
+	s.Record()
+	for _, uid := range []string{"old", "new"} {
+		s.add("namespaces/shop", "Namespace", "uid: "+uid+", annotations: {openshift.io/sa.scc.mcs: "+uid+"}", "")
+		s.add(widgets, "CustomResourceDefinition", "", widgetsSpec)
+		s.prices(uid)
+		s.remove(0, "configmaps/shop/prices", widgets)
+	}
+	s.add(widgets, "CustomResourceDefinition", "", widgetsSpec)
+	s.add("persistentvolumeclaims/shop/data", "PersistentVolumeClaim", "uid: u1", "")
+	s.add("persistentvolumes/disk", "PersistentVolume", "", "spec: {persistentVolumeReclaimPolicy: Delete, claimRef: {namespace: shop, name: data, uid: u1}}")
+	s.add("deployments/shop/web", "Deployment", "", "")
+	s.add("deployments/shop/web", "Deployment", terminating+", finalizers: [orphan]", "")
+	s.Pass(1)
+	s.wants("recover --revision 3 ns/shop", 0, "mcs: new")
+	s.wants("recover --at latest pv/disk", 0, "uid: u1", "Policy: Delete", "!WARNING")
+	s.wants("recover --before-deletion crd/widgets.example.com", 0, "!oc replace")
+	s.wants("recover --before-deletion -n shop deploy/web", 0, "- orphan")
+	s.wants(s.commands("deleted")[0], 0, "tea: old", "first values.*prices in shop .a later one has --revision 10")
 }
 
 // awkward returns specs of nearly the size that etcd accepts. Those of two versions differ throughout.

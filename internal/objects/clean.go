@@ -77,8 +77,7 @@ func (r *recovery) clean(k keyspace.Key, o *object) {
 	cleanMetadata(o)
 	// If it is replaced all the same, the loss of a finalizer would end its protection.
 	if live := r.live(k); live != nil && live.isTerminating() {
-		o.SetFinalizers(live.GetFinalizers())
-		cleanMetadata(o)
+		o.copyFrom(live, "metadata", "finalizers")
 	}
 }
 

@@ -3,6 +3,7 @@ package objects
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -19,6 +20,12 @@ var assigned = map[string][]string{
 	"nodes":          {"podCIDR", "podCIDRs", "providerID"},
 	claims:           {"volumeName", "storageClassName"},
 	snapshotContents: {"volumeSnapshotRef"},
+}
+
+// setEnd takes the last run of a timeline for what exists now.
+func (r *recovery) setEnd(t *timeline) {
+	last := len(t.runs) - 1
+	r.end, r.endIsOld = t.versions[last], time.Since(t.runs[last].To) > 5*time.Minute
 }
 
 // live returns an object as it is at the journal's end; nil if it is gone, or that is unknown.
@@ -38,6 +45,10 @@ func (r *recovery) replaced(k keyspace.Key, o *object) *object {
 	if len(r.Targets) == 0 || r.needed[k] || k.Namespace != r.Namespace {
 		return nil
 	}
+	// A deleted CRD comes with its resources, of which live ones must not be rolled back.
+	if k.Type == crds && r.removed[k] || r.removed[containersOf(k)[1]] {
+		return nil
+	}
 	live, namespace := r.live(k), r.live(r.namespaceKey())
 	if live == nil || live.isTerminating() || namespace != nil && namespace.isTerminating() {
 		return nil
@@ -54,6 +65,10 @@ func (r *recovery) cleanForReplace(k keyspace.Key, o, live *object) {
 	r.forReplace++
 	r.note("These exist, so they are printed for `oc replace -f FILE`, with their present owners and bindings. "+
 		"To create one anew, delete it first, and then run this command again", r.name(k))
+	if r.endIsOld {
+		r.note("WARNING: the journal is not current, so check that these and their owners still exist. "+
+			"The garbage collector deletes an object whose ownerReferences are outdated", r.name(k))
+	}
 	for _, name := range assigned[k.Type] {
 		o.copyFrom(live, "spec", name)
 	}
@@ -93,7 +108,7 @@ func (r *recovery) cleanForReplace(k keyspace.Key, o, live *object) {
 		o.copyFrom(live, "metadata", "annotations", name)
 	}
 	for _, name := range userIDs {
-		if live.annotation(name) != "" && (o.annotation(name) == "" || r.removed[k]) {
+		if live.annotation(name) != "" && (o.annotation(name) == "" || live.GetUID() != o.GetUID()) {
 			o.copyFrom(live, "metadata", "annotations", name)
 		}
 	}

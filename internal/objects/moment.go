@@ -40,7 +40,7 @@ func RecoverAt(ctx context.Context, j Journal, at journal.Target, request Reques
 				return t.explainMiss(ctx, request, err)
 			}
 			if unknown == nil {
-				r.end = t.versions[len(runs)-1]
+				r.setEnd(t)
 			}
 			return r.write(ctx, keys, out, j.Log)
 		})

@@ -42,6 +42,8 @@ type recovery struct {
 	removed map[keyspace.Key]bool
 	// end has the versions up to the journal's end; nil if it is unknown what exists now.
 	end versions
+	// endIsOld: the journal is a copy, or has stopped.
+	endIsOld bool
 	// blocks has the namespaces that have each range of user IDs and each SELinux label there.
 	blocks map[string][]string
 	// forReplace counts the objects that are printed for `oc replace`.

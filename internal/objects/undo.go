@@ -103,9 +103,16 @@ func (u Undo) stateBefore(p picked, t *timeline, place map[int]int) *recovery {
 	r := t.recovery(u.Request, func(k keyspace.Key) bool {
 		return slices.Contains([]string{crds, volumes, snapshotContents, claims}, k.Type)
 	})
-	r.end, r.removed = t.versions[len(t.runs)-1], map[keyspace.Key]bool{}
+	r.setEnd(t)
+	r.removed = map[keyspace.Key]bool{}
+	later := map[keyspace.Key]int64{}
 	// Of an object that one wave has deleted twice, the first value is the one that was lost.
 	for _, taken := range slices.Backward(p.taken) {
+		if before := later[taken.Key]; before > 0 && !taken.routine {
+			r.noteWith("WARNING: these were made and deleted again within the group, and have their first values",
+				taken.Key, fmt.Sprint("a later one has --revision ", before))
+		}
+		later[taken.Key] = taken.before
 		run := t.versions[place[taken.wave.run]]
 		if content := u.contentOf(taken.Key); content != nil {
 			for k, all := range run {

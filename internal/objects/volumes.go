@@ -58,6 +58,7 @@ func (r *recovery) cleanVolume(k keyspace.Key, o *object) {
 	var mayBeReleased bool
 	switch {
 	case r.isInUse(o):
+		mayBeReleased = r.endIsOld
 	case r.end == nil && len(r.Targets) > 0 && reference["uid"] != nil:
 		mayBeReleased = true
 		r.note("These stay bound to their old claims, which may still exist. "+releaseAdvice, r.name(k))

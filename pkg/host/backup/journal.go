@@ -135,7 +135,7 @@ func (k *keeper) start(ctx context.Context, r *recorder) (stop func()) {
 
 // upkeep deletes segments, and reports. It returns whether the recorder may write.
 func (k *keeper) upkeep(ctx context.Context) (bool, error) {
-	backups, s, err := k.survey(source{}, k.folder, "")
+	backups, s, err := k.survey(source{}, k.folder, readStatus(k.statusFolder(k.folder)).Trial.Proved)
 	if err != nil {
 		return false, err
 	}
