@@ -1,14 +1,12 @@
 package etcdclient
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 )
@@ -96,10 +94,6 @@ var ErrNotCompacted = errors.New("no later revision has been compacted yet")
 func (f Follower) Hash(ctx context.Context, revision int64) (Hash, error) {
 	ctx, cancel := context.WithTimeout(ctx, ProbeTimeout)
 	defer cancel()
-	_, err := f.conn.client.Get(ctx, probeKey, clientv3.WithRev(revision), clientv3.WithSerializable())
-	if !errors.Is(err, rpctypes.ErrCompacted) {
-		return Hash{}, cmp.Or(err, ErrNotCompacted)
-	}
-	_, hash, err := f.conn.Hash(ctx, revision)
+	_, hash, err := hashOf(ctx, f.conn, revision, false)
 	return hash, err
 }

@@ -121,7 +121,8 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 			c.history = append(c.history, lineOf(string(node), short))
 		}
 		r.Findings = append(r.Findings, findings(string(node), &status)...)
-		if late := decide.Late(c.Clock.Now(), string(node), newest); late.Reason != "" {
+		// A new host has missed nothing while its first backup waits for the replacement.
+		if late := decide.Late(c.Clock.Now(), string(node), newest); late.Reason != "" && status.Reason != reason.BackupWaitsForMembers {
 			r.Findings = append(r.Findings, pass.Say(late)...)
 		}
 	}
