@@ -24,6 +24,7 @@ func Advise(v *facts.View, f reason.Finding) reason.Finding {
 			f.Advice.As = reason.SingleNodeKeepsOneVoter
 		}
 	}
+	f = keepCordon(v, f)
 	if entry.Destroys == 0 || f.Remedy != "" {
 		return f
 	}
@@ -41,6 +42,27 @@ func Advise(v *facts.View, f reason.Finding) reason.Finding {
 		}
 	}
 	f.Advice.Destroy = MayDestroy(v, loss, name)
+	return f
+}
+
+// keepCordon replaces the advice to uncordon a node that the Machine API or the machine config operator is draining.
+func keepCordon(v *facts.View, f reason.Finding) reason.Finding {
+	var node *facts.Node
+	switch f.Reason {
+	case reason.NodeCordoned, reason.DrainsWaitForCordonedNode, reason.GuardWaitsForUncordon:
+		node = v.Node(facts.NodeName(f.Subject))
+	case reason.MachineHeldByCordonedNode, reason.InstallWaitsForVoter, reason.WaitingForDrainedVoter:
+		node = v.Node(facts.NodeName(f.Other))
+	}
+	if node == nil || !node.Cordoned || f.Remedy != "" {
+		return f
+	}
+	const follow = " finish; `oc etcd explain` says what it is waiting for"
+	if machine, _ := v.MachineOfNode(node); machine != nil && machine.Deleting && machine.Hook == facts.HookMissing {
+		f.Remedy = "let the deletion of Machine " + string(machine.Name) + follow
+	} else if node.Updating {
+		f.Remedy = "let the update of node " + string(node.Name) + follow
+	}
 	return f
 }
 

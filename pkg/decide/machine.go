@@ -23,5 +23,5 @@ func OfMachine(view *facts.View, v hook.Verdict) reason.Finding {
 	if other, _ := view.MachineOfNode(view.Node(cordoned)); other != nil && other.Deleting && other.Hook == facts.HookMissing {
 		why = reason.MachineHeldByOtherDrain
 	}
-	return reason.Finding{Reason: why, Subject: string(v.Machine), Other: string(cordoned)}
+	return keepCordon(view, reason.Finding{Reason: why, Subject: string(v.Machine), Other: string(cordoned)})
 }

@@ -72,6 +72,7 @@ func (c *conversion) convertNode(from *corev1.Node) facts.Node {
 		Arbiter:      metav1.HasLabel(from.ObjectMeta, arbiterLabel),
 		Zone:         from.Labels[corev1.LabelTopologyZone],
 		Cordoned:     from.Spec.Unschedulable,
+		Updating:     IsUpdating(from),
 		Hold:         HoldOf(facts.NodeName(from.Name), from.Annotations, c.At),
 		Deleting:     from.DeletionTimestamp != nil,
 		Ready:        nodeReady(from),
@@ -191,4 +192,10 @@ type claims struct {
 func (c *claims) add(addresses []netip.Addr, unreadable bool) {
 	c.addresses = append(c.addresses, addresses...)
 	c.unreadable = c.unreadable || unreadable
+}
+
+// IsUpdating reports whether the machine config operator is changing a Node, or has failed to.
+func IsUpdating(n *corev1.Node) bool {
+	said := func(key string) string { return n.Annotations["machineconfiguration.openshift.io/"+key] }
+	return said("state") != "" && said("state") != "Done" || said("currentConfig") != said("desiredConfig")
 }

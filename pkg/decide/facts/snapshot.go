@@ -300,6 +300,8 @@ type Node struct {
 	Ready Fact
 	// Cordoned: spec.unschedulable.
 	Cordoned bool
+	// Updating: the machine config operator has not finished with the node. Only advice depends on it.
+	Updating bool `json:",omitempty"`
 	// Hold is the administrator's hold on this Node. Decisions ask View.HoldOn.
 	Hold Hold `json:",omitzero"`
 	// Deleting: metadata.deletionTimestamp is set.
