@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -88,11 +89,27 @@ func (w *Walker) Walk(name string) error {
 		defer func() { _ = root.Close() }()
 		return w.WalkFS(root.FS())
 	}
-	archive, err := w.File(name).Open()
+	return w.File(name).Walk(nil)
+}
+
+// Stream returns a pipe as the root of the walk.
+func (w *Walker) Stream(in io.Reader) *File {
+	return &File{Name: ".", walk: w, open: func() (io.ReadCloser, error) { return io.NopCloser(in), nil }}
+}
+
+// oldTar matches a header without a magic number: a padded name, and then the mode.
+var oldTar = regexp.MustCompile(`^[^\x00]+\x00{2,}[ 0-7]{6}`)
+
+// Walk visits the files of an archive. Any other content goes to plain, unless that is nil.
+func (f *File) Walk(plain func(*Archive) error) error {
+	archive, err := f.Open()
 	if err != nil {
 		return damaged(err)
 	}
 	defer func() { _ = archive.Close() }()
+	if head, err := archive.Peek(512); plain != nil && (err == nil || err == io.EOF) && archive.Format() == "" && !oldTar.Match(head) {
+		return plain(archive)
+	}
 	return archive.Walk()
 }
 

@@ -32,6 +32,7 @@ var kinds = [][2]string{
 	{"PeerLinkBroken", "the operator reports that [one member cannot connect to another](troubleshooting.md#a-link-between-members-is-broken)"},
 	{memberWeak, "the operator reports that [a member cannot carry the quorum](troubleshooting.md#a-member-cannot-carry-the-quorum)"},
 	{"Crashed", "etcd is down after a fatal line or a termination message that no other code is for"},
+	{"NotRestarted", "etcd's log ends with a shutdown, five minutes or more before the date of its sosreport"},
 	{"ContainerWaiting", "a container cannot start, or has been starting for 30 minutes"},
 	{"OOMKilled", "in the last hour, or in the last day after 3 restarts"},
 	{"CrashLoop", "a container keeps crashing"},
@@ -58,8 +59,8 @@ var kinds = [][2]string{
 	{"LeaderLost", "in the last hour, a member loses its leader 5 times more often than there are elections"},
 	{"ClockDrift", "the drift goes on"},
 	{"SnapshotsFail", "2 failures in the last hour while a member waits for one, or else 10"},
-	{ClusterOperatorCondition, "Degraded or not Available"},
-	{"EtcdCondition", "the same, of the etcd resource"},
+	{ClusterOperatorCondition, "a controller is Degraded or not Available, and the etcd resource does not say the same"},
+	{"EtcdCondition", "a controller is Degraded or not Available"},
 	{"AlertFiring", "a warning or critical alert about etcd; of a control-plane host, a critical one, or a warning about its disk, clock, network, CPU or memory"},
 	{"LogWarnings", "errors go on that no other code is for, or warnings of a member that is not known to work"},
 }

@@ -31,7 +31,7 @@ var explains = map[string]string{
 	AlarmRaised:           "DatabaseNearlyFull DatabaseFragmented HashesDiffer LogWarnings",
 	"DatabaseNearlyFull":  "DatabaseFragmented",
 	"CertificateExpired":  "CertificateRejected ClientCertificateRejected",
-	"CertificateRejected": absence + slowness + "PeerUnreachable PeerNetwork",
+	"CertificateRejected": absence + slowness + "PeerUnreachable PeerNetwork ClientCertificateRejected",
 	"TLSMismatch":         absence + slowness + "PeerUnreachable PeerNetwork",
 	"StrayPeer":           absence + "PeerUnreachable PeerNetwork",
 	"NodePressure":        slowness + "OOMKilled",
@@ -40,6 +40,7 @@ var explains = map[string]string{
 	"AddressMoved":        stop + " AddressNotLocal CertificateRejected PeerUnreachable PeerLinkBroken",
 	"FalseVoter":          "TooFewMembers",
 	"KubeletCertificates": "NodeNotReady",
+	"NotRestarted":        absence,
 	"ContainerWaiting":    absence,
 	"CrashLoop":           "LearnerStuck",
 	"OOMKilled":           absence + slowness,
@@ -101,8 +102,9 @@ func (c *cluster) follows(f, cause *Finding) bool {
 		return e != nil && e.severity != Info && e.code() == cause.Code
 	})
 	repeats := f.Subject != "" && cause.Subject == "" && cause.Code == topic
-	if among("MemberDown NodeNotReady", cause.Code) && slices.ContainsFunc(c.badConditions(), func(k condition) bool {
-		return k.subject() == f.Subject && k.followsRestart()
+	if among("MemberDown NodeNotReady", cause.Code) && slices.ContainsFunc(c.conditions, func(k condition) bool {
+		return k.subject() == f.Subject && k.followsRestart() &&
+			(len(f.Members) == 0 || slices.Contains(f.Members, cause.Members[0]))
 	}) {
 		return true
 	}
@@ -152,18 +154,21 @@ func (c *cluster) causesFirst(all []Finding) []Finding {
 	return append([]Finding{}, below(nil)...)
 }
 
-// remedyBelow replaces the advice of a symptom. A runbook or the operator's message may still have more to say.
+// endWithCause are the findings that leave nothing to repair once their cause is gone.
+const endWithCause = delays + "NoLeader LearnerStuck StoppedFromOutside CrashLoop Restarted LogWarnings SlowCompaction"
+
+// remedyBelow is the advice of a symptom. It keeps its own unless that of the cause cures it too.
 func (f *Finding) remedyBelow(cause *Finding) string {
+	defragmented := strings.HasPrefix(f.Code, "Database") && (cause.Code == "DatabaseNearlyFull" || strings.Contains(cause.Remedy, compact))
 	switch follows := "follows from " + cause.Code + " above"; {
-	case f.Subject != "":
-		return "resolve " + cause.Code + " above first. If this stays, " + f.Remedy
 	case f.Code == MemberDown:
 		return drainNoOther + ". This " + follows
 	case f.Code == QuorumLost:
 		return keepMembers + ". This " + follows + ". Bring back any other host that is down"
-	default:
+	case among(endWithCause, f.Code), defragmented, f.Remedy == cause.Remedy:
 		return "nothing more: this " + follows
 	}
+	return "resolve " + cause.Code + " above first. If this stays, " + f.Remedy
 }
 
 func rank(s Severity) int { return slices.Index(severities, s) }

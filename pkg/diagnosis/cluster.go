@@ -9,6 +9,8 @@ import (
 	"time"
 
 	configv1 "github.com/openshift/api/config/v1"
+	machinev1 "github.com/openshift/api/machine/v1"
+	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -48,6 +50,10 @@ type cluster struct {
 	timed    bool
 	exits    []exit
 	troubles []trouble
+	// conditions are those that report a problem, causes first.
+	conditions []condition
+	// findings are set once all checks have run.
+	findings []Finding
 }
 
 // objects are those of which findings quote more than the facts have.
@@ -57,9 +63,11 @@ type objects struct {
 	// Nodes are those of the control plane, and Pods those of openshift-etcd.
 	Nodes, OtherNodes []corev1.Node
 	Pods              []corev1.Pod
-	// Born has the creation time of each control-plane Machine.
-	Born      map[string]time.Time
-	Upgrading bool
+	// Machines are those of the control plane, by name.
+	Machines       map[string]machinev1beta1.Machine
+	MachineSet     observe.Object[machinev1.ControlPlaneMachineSet]
+	ClusterVersion *configv1.ClusterVersion
+	Upgrading      bool
 }
 
 type member struct {
@@ -93,13 +101,14 @@ func newCluster(e Evidence, seen *observe.Observation) *cluster {
 	c := &cluster{Evidence: e, id: e.ClusterID, known: facts.NewView(&seen.Snapshot), listed: seen.Snapshot.MemberList.Holds()}
 	c.objects = objects{
 		ClusterOperator: o.ClusterOperator.Value, Etcd: o.Etcd.Value, Nodes: o.Nodes.Items, OtherNodes: o.OtherNodes.Items,
-		Pods: o.Pods.Items, Upgrading: o.Upgrading(), Born: map[string]time.Time{},
+		Pods: o.Pods.Items, Upgrading: o.Upgrading(), Machines: map[string]machinev1beta1.Machine{},
+		MachineSet: o.ControlPlaneMachineSet, ClusterVersion: o.ClusterVersion.Value,
 	}
-	for i := range o.Machines.Items {
-		c.Born[o.Machines.Items[i].Name] = o.Machines.Items[i].CreationTimestamp.Time
+	for _, m := range o.ControlPlaneMachines() {
+		c.Machines[m.Name] = m
 	}
-	// A row without a cluster ID is no answer of etcd.
-	c.Statuses = slices.DeleteFunc(slices.Clone(e.Statuses), func(s Status) bool { return s.ClusterID == 0 })
+	// A row without any ID is no answer of etcd.
+	c.Statuses = slices.DeleteFunc(slices.Clone(e.Statuses), func(s Status) bool { return s.ClusterID|s.MemberID == 0 })
 	if c.timed = !c.At.IsZero(); !c.timed {
 		if c.At = c.newestTime(); !c.At.IsZero() {
 			c.Notes = append(slices.Clone(c.Notes), "The time of the gather is not recorded. The newest time in its logs and Nodes, "+
@@ -113,6 +122,7 @@ func newCluster(e Evidence, seen *observe.Observation) *cluster {
 		c.dialled = c.findDialled()
 	}
 	slices.SortStableFunc(c.members, func(a, b *member) int { return cmp.Compare(a.name, b.name) })
+	c.conditions = c.readConditions()
 	c.exits = c.findExits()
 	for _, l := range c.Logs {
 		c.troubles = append(c.troubles, c.troublesIn(l)...)
@@ -389,7 +399,7 @@ func (c *cluster) plannedWork(node string) string {
 		return "it is being defragmented"
 	}
 	n := c.node(node)
-	if n != nil && n.Spec.Unschedulable && (c.Upgrading || n.Annotations["machineconfiguration.openshift.io/state"] == "Working") {
+	if n != nil && n.Spec.Unschedulable && (c.Upgrading || n.Annotations[machineConfig+"state"] == "Working") {
 		return "its node is being updated"
 	}
 	if c.Etcd == nil || c.notReady(node) != nil {
@@ -409,7 +419,7 @@ func (c *cluster) plannedWork(node string) string {
 
 // rolloutStuck reports whether the operator has been Progressing for longer than the restarts of all members may take.
 func (c *cluster) rolloutStuck() bool {
-	return slices.ContainsFunc(c.badConditions(), func(k condition) bool {
+	return slices.ContainsFunc(c.conditions, func(k condition) bool {
 		return (k.kind == "Progressing" || k.kind == "NodeInstallerProgressing") &&
 			!c.within(time.Duration(len(c.members))*restartTimeout, k.since)
 	})

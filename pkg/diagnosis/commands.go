@@ -71,7 +71,7 @@ func (c *cluster) onHost(node string) string {
 func (c *cluster) logsOf(node, container string) string {
 	switch {
 	case container == "etcd" && c.logOf(node) != nil:
-		return c.fill("read the kubelet's log, since etcd's own names no cause: `{host} journalctl -u kubelet -n 200`", node)
+		return c.fill("read the kubelet's log too: `{host} journalctl -u kubelet -n 200`", node)
 	case c.HostFiles:
 		return "collect etcd's log from that host too"
 	case c.notReady(node) != nil:

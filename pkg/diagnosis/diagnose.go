@@ -3,9 +3,11 @@ package diagnosis
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -15,7 +17,7 @@ import (
 //
 // No remedy here removes a member or deletes what it runs on. Only the operator's rules can say that this is safe.
 var checks = []func(*cluster) []Finding{
-	splitBrain, unlistedMembers, alarms, exitReasons, waitingContainers, quorumLost, revisionsDiffer, certificates, kubeletCertificates,
+	splitBrain, unlistedMembers, alarms, exitReasons, notRestarted, waitingContainers, quorumLost, revisionsDiffer, certificates, kubeletCertificates,
 	duplicateNames, duplicateAddresses, movedAddresses, falseVoters, votersThatLearn,
 	brokenLinks, weakMembers, membersDown, membersBehind, noLeader, nodeConditions, restarts, databaseSize, fragmentation,
 	loggedTroubles, logEvents, largeReads, latencies, slowAnswers,
@@ -52,7 +54,15 @@ func Diagnose(e Evidence, seen *observe.Observation) *Report {
 		}
 	}
 	r.Findings = c.causesFirst(r.Findings)
+	c.findings = r.Findings
 	r.Verdict, r.Summary = c.verdict(r.Findings)
+	r.Waits = c.waits()
+	r.Summary = c.withChain(r)
+	if r.Has(QuorumLost) {
+		r.Quorum = facts.False
+	} else if !r.QuorumProved {
+		r.Quorum, _ = CountQuorum(c.known, seen.Etcd.Probes)
+	}
 	return r
 }
 
@@ -63,7 +73,7 @@ func (c *cluster) verdict(findings []Finding) (Verdict, string) {
 	case worst.Severity == Outage:
 		return Down, summary
 	case worst.Severity != Info && up == 0:
-		return AtRisk, summary + "; whether etcd has quorum is not known"
+		return AtRisk, summary + "; " + cmp.Or(c.reportedCount(), "whether etcd has quorum is not known")
 	case worst.Severity != Info:
 		return AtRisk, summary
 	case up == 0:
@@ -89,19 +99,6 @@ func (c *cluster) verdict(findings []Finding) (Verdict, string) {
 		summary += "; their cluster IDs, revisions and sizes are not known"
 	}
 	return Healthy, summary
-}
-
-// headline is the first cause, and what that does to quorum.
-func headline(findings []Finding) string {
-	if len(findings) == 0 {
-		return ""
-	}
-	symptoms := findings[1:]
-	if i := slices.IndexFunc(symptoms, func(f Finding) bool { return f.CausedBy == "" }); i >= 0 {
-		symptoms = symptoms[:i]
-	}
-	effect := facts.First(symptoms, func(f Finding) bool { return f.Severity == Outage || f.Code == MemberDown })
-	return words("; ", findings[0].Message, effect.Message)
 }
 
 func (c *cluster) notLookedAt() []string {
@@ -143,13 +140,25 @@ func cut(text string, limit int) string {
 	return string(runes)
 }
 
-// quote keeps both ends of a long text, since a chain of errors ends with its cause.
 func quote(text string) string {
-	runes := []rune(strings.Join(strings.Fields(text), " "))
-	if len(runes) > maxInMessage {
-		runes = slices.Concat(runes[:maxInMessage/2], []rune(" ... "), runes[len(runes)-maxInMessage/2:])
+	return `"` + shorten(strings.Join(strings.Fields(text), " "), maxInMessage) + `"`
+}
+
+// afterthought matches the sentences after an error, which mostly give advice.
+var afterthought = regexp.MustCompile(`^(.{40,}?)\. [A-Z](?:[^:]|:\S)*$`)
+
+// shorten keeps both ends of a long text, and more of its end, since a chain of errors ends with its cause.
+func shorten(text string, limit int) string {
+	if utf8.RuneCountInString(text) > limit {
+		text = afterthought.ReplaceAllString(text, "$1...")
 	}
-	return `"` + string(runes) + `"`
+	runes := []rune(text)
+	if len(runes) <= limit {
+		return text
+	}
+	head := string(runes[:limit/3])
+	head = head[:strings.LastIndexByte(head, ' ')+1] + "..."
+	return head + string(runes[len(runes)-limit+utf8.RuneCountInString(head):])
 }
 
 func distinct(all []string) []string { return slices.Compact(slices.Sorted(slices.Values(all))) }

@@ -56,6 +56,8 @@ type Evidence struct {
 	ObjectCounts []ObjectCount
 	Latencies    []Latency
 	PendingCSRs  []CSR
+	// Remarks has the newest first.
+	Remarks []Remark
 	// Unread names what was found and not read.
 	Unread []string
 	// HostFiles says that the evidence is from hosts, so that there may be no API. OtherDistribution says that nothing
@@ -77,6 +79,34 @@ type Evidence struct {
 	Stock bool
 	// OperatorAway says that no operator keeps its conditions current.
 	OperatorAway bool
+	// HandedBack says that the stock operator has run since this one last did.
+	HandedBack bool
+	// OperatorWaits has this operator's current reason for not changing a member or a revision; nil if that is not known.
+	OperatorWaits map[Change]string `json:"-"`
+}
+
+// Change is something that the operator does on a node. Without a Node, it stands for all.
+type Change struct{ Kind, Node string }
+
+// The kinds of Change.
+const (
+	Join    = "Join"
+	Leave   = "Leave"
+	Install = "Install"
+	Drain   = "Drain"
+)
+
+// Remark is a Warning event or a condition of an Object, such as "Machine a", or else a line in a controller's log.
+// A condition is current, and has no time.
+type Remark struct {
+	File, Object, Text string
+	At                 time.Time
+}
+
+// Host is the time of a sosreport and the last error of the kubelet in it, as far as they are known.
+type Host struct {
+	At      time.Time
+	Kubelet Citation
 }
 
 // The rows of etcdctl's output.

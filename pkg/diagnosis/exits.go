@@ -94,9 +94,42 @@ func (c *cluster) findExits() (all []exit) {
 	}
 	// etcd exits on a node until its member is added, and after it was removed for a replacement.
 	return slices.DeleteFunc(all, func(e exit) bool {
-		_, deleting := c.machineOf(e.node)
-		return c.removed(e.node) || c.joins(e.node) && c.changing() || deleting && c.listed && !c.hostsVoter(e.node)
+		return c.removed(e.node) || c.joins(e.node) && c.changing() || c.replaced(e.node)
 	})
+}
+
+// replaced reports whether the voter of a node was removed because its Machine is being deleted.
+func (c *cluster) replaced(node string) bool {
+	_, deleting := c.machineOf(node)
+	return deleting && c.listed && !c.hostsVoter(node)
+}
+
+// stoppedAt returns when etcd was told to stop, if a log ends with that.
+func stoppedAt(l *Log) time.Time {
+	if at := l.last(Stopped, 0); l.To.Sub(at) < time.Minute && at.After(l.last(Restart, 0)) {
+		return at
+	}
+	return time.Time{}
+}
+
+// notRestarted finds hosts on which etcd was stopped well before their sosreport was made.
+func notRestarted(c *cluster) (found []Finding) {
+	for _, l := range c.Logs {
+		at := stoppedAt(l)
+		if at.IsZero() || l.Host.At.Sub(at) < 5*time.Minute || c.works(l.Member) {
+			continue
+		}
+		f := Finding{
+			Code: "NotRestarted", Severity: Critical, Members: []string{l.Member}, Remedy: c.logsOf(l.Member, "etcd") + ". " + keepData,
+			Message:  "etcd on " + l.Member + " was stopped " + age(l.Host.At.Sub(at)) + " ago",
+			Evidence: []Citation{{l.File, "it ends with a shutdown at " + stamp(at) + ", and the host's date is " + stamp(l.Host.At)}},
+		}
+		if said := l.Host.Kubelet; said.Text != "" {
+			f.Message, f.Evidence = f.Message+" -> the kubelet's last error: "+quote(said.Text), append(f.Evidence, said)
+		}
+		found = append(found, f)
+	}
+	return found
 }
 
 // blocking returns the containers without which etcd does not run.
@@ -132,7 +165,7 @@ func exitReasons(c *cluster) []Finding {
 		same.Members = append(same.Members, e.node)
 		same.Evidence = append(same.Evidence, Citation{File: e.file, Text: e.node + " at " + stamp(e.at) + ": " + cut(e.text, maxQuote)})
 		same.Message = "etcd on " + and(same.Members) + words(" because ", " exits", s.what) + ": " + quote(e.text)
-		same.Remedy = c.fill(cmp.Or(s.remedy, "act on that message, and keep the member's data. See {repair}"), e.node)
+		same.Remedy = c.fill(cmp.Or(s.remedy, "act on that message, and see whether the next start succeeds. Keep the member's data: nothing proves it damaged"), e.node)
 		switch {
 		case e.severity == Info:
 			same.Message, same.Remedy = "in the past: etcd on "+and(same.Members)+" exited with "+quote(e.text), noActionNow

@@ -42,7 +42,7 @@ const (
 	Serving EventKind = "Serving"
 	// Stopped is "received signal; shutting down".
 	Stopped EventKind = "Stopped"
-	// PeerActive is "peer became active".
+	// PeerActive is "peer became active" or "established TCP streaming connection".
 	PeerActive EventKind = "PeerActive"
 	// LeaderKnown is any line that names a new leader, also in a term that had one.
 	LeaderKnown EventKind = "LeaderKnown"
@@ -61,6 +61,8 @@ type Log struct {
 	From, To time.Time
 	// ID is the member's ID, if the log gives it.
 	ID uint64
+	// Host is what else is known of the host that has the file.
+	Host Host
 
 	series   map[EventKind]*series
 	messages map[Line]*message

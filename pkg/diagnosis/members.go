@@ -117,7 +117,7 @@ func alarms(c *cluster) []Finding {
 	}
 	// A condition may outlast the alarm that it quotes, so it only counts if etcd itself was not asked.
 	if !c.read(SourceAlarms) && len(c.voters(answers)) == 0 && !c.OperatorAway {
-		for _, k := range c.badConditions() {
+		for _, k := range c.conditions {
 			note(c.cite(k.source, "%s: %s", k.kind, k.message), alarmsIn(k.message)...)
 		}
 		for _, l := range c.Logs {
@@ -150,8 +150,9 @@ func (c *cluster) alarm(kind string, owners []uint64, evidence []Citation) Findi
 		}
 	}
 	f.Message = words(" of ", "etcd accepts no writes because of the "+kind+" alarm", and(whose))
+	hasRoom := len(c.databases()) > 0 && len(databaseSize(c)) == 0
 	switch {
-	case c.listed && len(owners) > 0 && len(f.Members) == 0:
+	case c.listed && len(owners) > 0 && len(f.Members) == 0 && (kind != "NOSPACE" || hasRoom):
 		f.Remedy = "the alarm outlives its member. Run " + c.against(nil, disarm)
 	case kind == "NOSPACE":
 		f.Message, f.Evidence = words("; ", f.Message, c.mostObjects()), append(f.Evidence, c.citeObjects()...)
@@ -165,6 +166,26 @@ func (c *cluster) alarm(kind string, owners []uint64, evidence []Citation) Findi
 func (c *cluster) repairData() string {
 	return "back up every member, compare them with " + c.against(nil, "etcdctl endpoint hashkv --cluster") + ", and see " +
 		c.manual("troubleshooting.md#members-hold-different-data", replaceMember) + c.caution()
+}
+
+// CountQuorum says whether the voters that are known to be healthy are a quorum, and how many they are. A voter that was
+// not asked, or whose alarms are not known, may be one. Report.Quorum adds the other evidence.
+func CountQuorum(v *facts.View, probes []observe.Probe) (held facts.Fact, healthy int) {
+	unasked := 0
+	for _, m := range v.SortedMembers {
+		switch probe := facts.First(probes, func(p observe.Probe) bool { return p.Member == m.ID }); {
+		case m.Learner:
+		// One that has moved still votes over the connections that it has opened itself.
+		case m.IsHealthy(), m.Unreachable && m.Health == facts.Healthy && m.Corrupt.Fails():
+			healthy++
+		case m.CountsAs() == facts.HealthUnknown && !probe.Served.Fails():
+			unasked++
+		}
+	}
+	if need := facts.Quorum(v.Voters); v.MemberList.Holds() && v.Voters > 0 && (healthy >= need || healthy+unasked < need) {
+		held = facts.Known(healthy >= need)
+	}
+	return held, healthy
 }
 
 // lostQuorum reports whether so many voters fail that the others are no quorum, and nothing proves that there is one.
@@ -192,17 +213,26 @@ func (c *cluster) tooFewAnswer() bool {
 // quorumLostInLogs stands in where no member was asked: most logs, and two at least, end without a leader or with a crash.
 func (c *cluster) quorumLostInLogs() []Finding {
 	f := Finding{Code: QuorumLost, Severity: Outage, Remedy: c.regainQuorum()}
+	leaderless := func(l *Log) *trouble {
+		return facts.Find(c.troubles, func(t trouble) bool { return t.log == l && t.code == noLeaderCode })
+	}
 	for _, l := range c.Logs {
-		if t := facts.Find(c.troubles, func(t trouble) bool { return t.log == l && t.code == noLeaderCode }); t != nil {
+		if t := leaderless(l); t != nil {
 			f.Members, f.Evidence = append(f.Members, l.Member), append(f.Evidence, t.cite())
 		} else if e := c.exitOf(l.Member); e != nil {
 			f.Members, f.Evidence = append(f.Members, l.Member), append(f.Evidence, Citation{e.file, l.Member + " exited at " + stamp(e.at)})
+		} else if t := facts.Find(c.troubles, func(t trouble) bool {
+			// A member that is killed logs nothing. Its log just ends, and a peer without a leader finds it gone.
+			return t.code == peerUnreachable && t.peer == l.Member && !c.logsSince(l.Member, t.Last) && leaderless(t.log) != nil &&
+				(!c.peerMayRun(t) || t.since.Sub(l.To) > -probeTime)
+		}); t != nil {
+			f.Members, f.Evidence = append(f.Members, l.Member), append(f.Evidence, t.cite())
 		}
 	}
 	if len(c.voters(answers, fails)) > 0 || len(f.Members) < 2 || 2*len(f.Members) < max(len(c.Logs), len(c.voters()), len(c.etcdPods())) {
 		return nil
 	}
-	f.Message = "quorum is probably lost: the logs of " + and(f.Members) + " end without a leader or with an exit"
+	f.Message = "quorum is probably lost: the logs of " + and(f.Members) + " end without a leader, with an exit or early"
 	return []Finding{f}
 }
 
@@ -402,8 +432,8 @@ func (c *cluster) learnsSince(m *member) time.Time {
 	}
 	machine, _ := c.machineOf(m.node)
 	all := []time.Time{
-		pod, c.podOn(m.node).CreationTimestamp.Time, cmp.Or(c.node(m.node), &corev1.Node{}).CreationTimestamp.Time, c.Born[machine],
-		cmp.Or(c.logOf(m.node), &Log{}).From,
+		pod, c.podOn(m.node).CreationTimestamp.Time, cmp.Or(c.node(m.node), &corev1.Node{}).CreationTimestamp.Time,
+		c.Machines[machine].CreationTimestamp.Time, cmp.Or(c.logOf(m.node), &Log{}).From,
 	}
 	return facts.First(all, func(t time.Time) bool { return !t.IsZero() })
 }

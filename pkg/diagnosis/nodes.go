@@ -153,6 +153,9 @@ func nodeConditions(c *cluster) []Finding {
 			switch {
 			case k.Type == corev1.NodeReady && k.Status != corev1.ConditionTrue:
 				f.Code, f.Message = "NodeNotReady", "control-plane Node "+n.Name+" is NotReady"
+				if k.Message != "" {
+					f.Message += ": " + quote(k.Message)
+				}
 				if c.plannedWork(n.Name) != "" || c.joins(n.Name) {
 					f.Severity = Info
 				}
@@ -236,7 +239,7 @@ func restarts(c *cluster) []Finding {
 	for _, pod := range c.etcdPods() {
 		var worst Finding
 		node := pod.Spec.NodeName
-		if c.removed(node) {
+		if c.removed(node) || c.replaced(node) {
 			continue
 		}
 		for _, s := range slices.Concat(pod.Status.ContainerStatuses, pod.Status.InitContainerStatuses) {

@@ -3,6 +3,7 @@ package diagnosis
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -47,6 +48,8 @@ type Report struct {
 	ClusterVersion string `json:"clusterVersion,omitempty"`
 	// Findings have each cause before what follows from it, and the causes ordered by the worst of that.
 	Findings []Finding `json:"findings"`
+	// Waits are the operations that have not finished, the overdue ones first. They leave the verdict alone.
+	Waits []Wait `json:"waits,omitempty"`
 	// NotLookedAt names each source that was not read, with the reason.
 	NotLookedAt []string `json:"notLookedAt"`
 	Notes       []string `json:"notes"`
@@ -59,6 +62,36 @@ type Report struct {
 	LinksJudged bool         `json:"-"`
 	// QuorumProved says that a linearizable read succeeded although most health checks failed.
 	QuorumProved bool `json:"-"`
+	// Quorum says whether etcd has quorum, by all the evidence.
+	Quorum facts.Fact `json:"-"`
+}
+
+// Wait is an operation that has not finished, followed to what it waits for.
+type Wait struct {
+	// Chain begins with the operation. Each link waits for the next.
+	Chain []string `json:"chain"`
+	// Since and Age are left out if they are not known.
+	Since   time.Time `json:"since,omitzero"`
+	Age     string    `json:"age,omitempty"`
+	Overdue bool      `json:"overdue"`
+	// Quote has the newest words of the last object, if it has any.
+	Quote  Citation `json:"quote,omitzero"`
+	Remedy string   `json:"remedy"`
+
+	// node is the one at which the chain ends, if any.
+	node string
+}
+
+// String returns the chain as one line.
+func (w Wait) String() string {
+	links := slices.Clone(w.Chain)
+	if w.Age != "" && len(links) > 0 {
+		links[0] += " for " + w.Age
+	}
+	if w.Quote.Text == "" {
+		return strings.Join(links, " -> ")
+	}
+	return strings.Join(links, " -> ") + `: "` + w.Quote.Text + `"`
 }
 
 // Codes of the findings that change what else may be said of a cluster.

@@ -29,7 +29,7 @@ type sign struct {
 
 const (
 	keepData = "Leave /var/lib/etcd/member alone: the member resumes with its data"
-	newData  = "restarts do not help. While the other members have quorum, give this one new data, not a backup: see {repair}"
+	newData  = "check that /var/lib/etcd is mounted, and keep a copy of it. While the other members have quorum, give this one new data, not a backup: see {repair}"
 )
 
 var signs = []sign{
@@ -68,11 +68,11 @@ var signs = []sign{
 	{"BadSetting", atExit, "a setting is not valid", "correct the setting that it names",
 		"flag provided but not defined|verify flags|verifying flags|invalid value|conflicting environment variable|unsupported arch"},
 	{"DataDamaged", atExit, "its data is damaged", newData,
-		"crc mismatch|is corrupt|corrupted|backend from snapshot|recover from snapshot|snapshot file|read wal|open wal|repair wal|walpb:|wal: file not found|" +
-			"wal: max entry|wal: snapshot|wal: slice|freelist|freepages|already freed|invalid database|checksum error|invalid page|" +
-			"assertion failed|unexpected fault address|sigbus|revision pair|keyindex|unexpected smaller revision|mvccpb.keyvalue|" +
-			"failed to open database|cannot open database|failed to find a bucket|cannot be repaired|cannot find rev|cannot unmarshal event|" +
-			"store from snapshot|unmarshal raft entry"},
+		// Only proof belongs here. "failed to open database" or "assertion failed" can have any cause.
+		"crc mismatch|checksum error|is corrupt|snapshot file doesn't exist|wal: file not found|wal: max entry|wal: snapshot|wal: slice|" +
+			"cannot be repaired: unexpected eof|invalid freelist page|all reachable pages|already freed|invalid database|invalid page|" +
+			"page expected to be|file size too small|unexpected smaller revision|unmarshal mvccpb.keyvalue|cannot unmarshal event|" +
+			"unmarshal raft entry|illegal tag|illegal wiretype"},
 	{"ClientCertificateRejected", ongoing, "TLS with a client fails over a certificate",
 		"check the dates and the CA of that client's certificate, and of etcd's serving certificate",
 		"client endpoint: tls: failed to verify|client endpoint: remote error: tls"},

@@ -6,10 +6,15 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // probeTime is how long etcd's probes of a peer can go on failing after it is back.
 const probeTime = 20 * time.Second
+
+// restartLines is how often etcd logs a lost connection when a peer restarts once or twice.
+const restartLines = 12
 
 // trouble is what one member keeps logging, with one sign and about one peer.
 type trouble struct {
@@ -82,6 +87,10 @@ func (c *cluster) troublesIn(l *Log) []trouble {
 			}
 		}
 		if t.activity = activityOf(from, groups[t.newest]...); t.Count > 0 && c.goesOn(t, end, works) {
+			// Of the two ends of a handshake, only one says what is wrong with the certificate.
+			t.newest = cmp.Or(facts.First(groups[t.newest], func(m *message) bool {
+				return strings.Contains(m.Text, "x509:") && !m.At.Before(from)
+			}), t.newest)
 			found = append(found, t)
 		}
 	}
@@ -106,6 +115,8 @@ func (c *cluster) goesOn(t trouble, end time.Time, works bool) bool {
 	case !t.reaches(end):
 		return false
 	case t.breaksLink() && t.Last.Sub(t.log.last(PeerActive, t.newest.Peer)) < probeTime:
+		return false
+	case t.counts == ofPeer && t.Count <= restartLines && !t.log.last(PeerActive, t.newest.Peer).Before(t.Last):
 		return false
 	case !works && t.probesHaveStopped(end):
 		return false
@@ -171,6 +182,8 @@ func loggedTroubles(c *cluster) []Finding {
 		// Go says "has expired or is not yet valid" of both.
 		if strings.Contains(all[0].newest.Text, "not yet valid") && strings.Contains(all[0].newest.Text, " is before ") {
 			f.Message = "a clock is probably wrong, since a certificate is not yet valid: " + f.Message
+		} else if strings.Contains(all[0].newest.Text, "has expired") && strings.Contains(all[0].newest.Text, " is after ") {
+			f.Message = strings.Replace(f.Message, "a certificate", "an expired certificate", 1)
 		}
 		if s.counts == ofPeer || s.breaksLink() {
 			f.Remedy += c.caution()
@@ -258,6 +271,9 @@ func otherWarnings(c *cluster) []Finding {
 // lastWarning quotes a warning that a log ends with, for when there is nothing else to say; empty if none does.
 func (c *cluster) lastWarning() string {
 	for _, l := range c.Logs {
+		if at := stoppedAt(l); !at.IsZero() && !c.works(l.Member) {
+			return "etcd on " + l.Member + " was stopped at " + stamp(at) + ", where its log ends"
+		}
 		for _, m := range l.newestFirst() {
 			if m.Level > LevelInfo && l.To.Sub(m.At) < time.Second && signOf(m.Text).counts != never && !c.works(l.Member) {
 				return "the log of " + l.Member + " ends with " + quote(m.Text)

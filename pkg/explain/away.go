@@ -10,7 +10,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
-	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
@@ -31,6 +30,13 @@ const (
 type Away struct {
 	Certain     bool
 	Why, Remedy string
+}
+
+func (a *Away) headline() string {
+	if a.Certain {
+		return "no operator runs"
+	}
+	return "the operator may not be running"
 }
 
 // OperatorAway returns nil if the operator runs or is in a normal restart, and if nothing shows whether it does.
@@ -150,11 +156,11 @@ func (o operator) byPods() *Away {
 
 // diedWithMember covers the first seconds after a host has died, in which its Node, its pods and the Lease look fine.
 func (o operator) diedWithMember(pods ...corev1.Pod) *Away {
+	view := facts.NewView(&o.seen.Snapshot)
 	for _, pod := range pods {
 		for _, m := range o.seen.Contradicts(o.published) {
-			if m.Node != "" && string(m.Node) == pod.Spec.NodeName && slices.ContainsFunc(o.seen.Diagnosis.Findings, func(f diagnosis.Finding) bool {
-				return (f.Code == diagnosis.MemberDown || f.Code == diagnosis.QuorumLost) && slices.Contains(f.Members, m.Name)
-			}) {
+			planned := view.MayBeInstalling(facts.NodeName(m.Node))
+			if string(m.Node) == pod.Spec.NodeName && o.healthOn(pod.Spec.NodeName) == facts.Unhealthy && !planned {
 				return &Away{Remedy: podMoves, Why: "its pod " + pod.Name + " is on " + pod.Spec.NodeName +
 					", whose member is down, and it has not reported that"}
 			}

@@ -98,6 +98,8 @@ func (b *builder) facts() Facts {
 	if b.Objects.Etcd.Exists.Holds() {
 		// Without a state the operator works as if it were Managed.
 		f.ManagementState = Text(cmp.Or(b.Objects.Etcd.Value.Spec.ManagementState, operatorv1.Managed))
+	}
+	if b.Objects.Etcd.Exists.Holds() && !HandedBack(&b.Objects) {
 		if c := etcdCondition(&b.Objects, "EtcdBackupsCurrent"); c != nil {
 			f.Backups = Text(strings.ReplaceAll(c.Message, "\n", "; "))
 		}
@@ -217,6 +219,11 @@ func (b *builder) heldBy(m *facts.Machine, hookOwner Text) []string {
 		p := &b.Budgets[i]
 		if name := p.Namespace + "/" + p.Name; p.Status.DisruptionsAllowed == 0 && p.Status.ExpectedPods > 0 && !slices.Contains(selecting, name) {
 			held = append(held, "PodDisruptionBudget "+name+", if it protects a pod there")
+		}
+	}
+	for _, c := range b.machineObject(m.Name).Status.Conditions {
+		if c.Type == machinev1beta1.MachineDrained && c.Status == corev1.ConditionFalse && len(held) == 0 {
+			held = append(held, "its drain: "+observe.Shortened(c.Message))
 		}
 	}
 	byHooks("preTerminate")

@@ -2,19 +2,17 @@ package explain
 
 import (
 	"cmp"
-	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
 
 // stockConditions are some that belong to controllers of the stock operator.
@@ -57,77 +55,25 @@ func isOurPod(pod corev1.Pod) bool {
 	})
 }
 
-// diagnose adds what is known of the operator to the evidence. A report of links counts only while somebody updates it.
-func diagnose(e diagnosis.Evidence, seen *observe.Observation) *diagnosis.Report {
-	o := &seen.Objects
-	switch {
-	case seen.Snapshot.LinksAsked:
-		e.Links, e.LinksFrom = facts.NewView(&seen.Snapshot).BrokenLinks(), "the members' probes"
-	case HandedBack(o):
-		e.Links = nil
-	case StoppedIn(o):
-		e.LinksStale = true
-	}
-	return diagnosis.Diagnose(e, seen)
-}
-
 // Diagnose judges the health of an observed cluster, and corrects its Snapshot where the evidence shows more.
 //
 // Deprecated: use Inspect, which changes nothing.
 func Diagnose(evidence diagnosis.Evidence, seen *observe.Observation) *diagnosis.Report {
-	i := inspect(*seen, evidence, nil)
+	i := (&Inspection{Observation: *seen}).diagnose(evidence)
 	seen.Snapshot = i.Snapshot
 	return i.Diagnosis
 }
 
-// Diagnose adds the verdict to a document that the operator published. If etcd itself was not asked, the document's
-// members stand in, as long as the operator keeps it current.
+// Diagnose adds the verdict to a document that the operator published.
+//
+// Deprecated: use Inspect.
 func (e *Explanation) Diagnose(evidence diagnosis.Evidence, o *observe.Objects) {
-	seen := observe.Once(observe.Pass{At: evidence.At, Objects: *o, Etcd: evidence.Reading()})
-	seen.Snapshot.Desired.Replicas, evidence.Restoring = ptr.Deref(e.Facts.DesiredReplicas, 0), e.growsBack()
-	if len(evidence.Health)+len(evidence.Statuses) == 0 && e.Facts.MembersKnown && e.Current() {
-		e.addMembers(&evidence, &seen)
-	}
-	e.addLinks(&evidence)
-	evidence.LinksStale = evidence.LinksStale || !e.Current()
-	e.Diagnosis = diagnose(evidence, &seen)
+	e.Diagnosis = Inspect(&mustgather.Gathered{At: evidence.At, Objects: *o, Etcd: evidence.Reading(), Evidence: evidence}).Diagnosis
 }
 
 // Current reports whether the operator keeps the document up to date, as far as is known.
 func (e *Explanation) Current() bool {
 	return e.NotRunning() == "" && !Stopped(operatorv1.ManagementState(e.Facts.ManagementState))
-}
-
-// addMembers takes the facts about members from the document.
-func (e *Explanation) addMembers(evidence *diagnosis.Evidence, seen *observe.Observation) {
-	sources := map[diagnosis.Source]diagnosis.Origin{}
-	maps.Copy(sources, evidence.Sources)
-	for _, source := range []diagnosis.Source{diagnosis.SourceMemberList, diagnosis.SourceHealth, diagnosis.SourceAlarms} {
-		sources[source] = diagnosis.Origin{File: "ConfigMap " + ConfigMap}
-	}
-	evidence.Sources = sources
-	s := &seen.Snapshot
-	s.MemberList, s.Members, seen.Etcd.Probes = facts.True, nil, nil
-	for _, m := range e.Members {
-		id, _ := strconv.ParseUint(m.MemberID, 16, 64)
-		member := facts.Member{
-			ID: facts.MemberID(id), Name: m.Name, PeerURLs: m.PeerURLs, Started: m.Started, Learner: !m.Voting,
-			Corrupt: facts.Known(slices.Contains(m.Alarms, "CORRUPT")), FalseVoter: m.FalseVoter,
-		}
-		// The operator has already reported a URL that cannot be parsed.
-		member.PeerAddresses, _ = facts.PeerAddresses(m.Name, m.PeerURLs)
-		probe := observe.Probe{Member: member.ID, Error: string(m.Error)}
-		switch {
-		case m.Health == healthWords[facts.Healthy]:
-			member.Health, probe.Served = facts.Healthy, facts.True
-		case m.Health == healthWords[facts.Unhealthy], m.Started && e.Quorum.Held.Fails():
-			member.Health, probe.Served = facts.Unhealthy, facts.False
-		}
-		s.Members, seen.Etcd.Probes = append(s.Members, member), append(seen.Etcd.Probes, probe)
-		for _, kind := range m.Alarms {
-			evidence.Alarms = append(evidence.Alarms, diagnosis.Alarm{MemberID: id, Kind: kind})
-		}
-	}
 }
 
 var alarmNames = map[etcdclient.AlarmKind]string{etcdclient.AlarmNoSpace: "NOSPACE", etcdclient.AlarmCorrupt: "CORRUPT"}

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -13,6 +14,13 @@ import (
 type Inspection struct {
 	observe.Observation
 	Diagnosis *diagnosis.Report
+	// Away is nil if an operator runs, or if nothing shows whether one does.
+	Away *Away
+	// Published is this operator's document, current or not. Without one, Unreadable says whether it is damaged.
+	Published  *Explanation
+	Unreadable error
+	// Current says that the operator keeps that document current, and that nothing contradicts it.
+	Current bool
 
 	fips   string
 	unread map[string]string
@@ -20,15 +28,54 @@ type Inspection struct {
 
 // Inspect turns what was gathered, from files or from a running cluster, into facts and a diagnosis. It does not change g.
 func Inspect(g *mustgather.Gathered) *Inspection {
-	seen := observe.Once(observe.Pass{At: g.At, Objects: g.Objects, Etcd: g.Etcd, OperatorVersion: g.OperatorVersion})
-	seen.Faults = append(seen.Faults, g.Damage...)
-	return inspect(seen, g.Evidence, g.Unread)
+	i, evidence := &Inspection{unread: g.Unread}, g.Evidence
+	observeWith := func(etcd observe.Etcd) {
+		i.Observation = observe.Once(observe.Pass{At: g.At, Objects: g.Objects, Etcd: etcd, OperatorVersion: g.OperatorVersion})
+		i.Faults = append(i.Faults, g.Damage...)
+	}
+	observeWith(g.Etcd)
+	reading := i.readPublished(g)
+	i.Away = i.OperatorAway(g, i.Published)
+	evidence.OperatorAway = i.Away != nil
+	// Files without the etcd resource do not show whether the operator was stopped or rolled back.
+	i.Current = i.Published != nil && i.Away == nil && !StoppedIn(&g.Objects) && len(i.Contradicts(i.Published)) == 0 &&
+		(g.Objects.Etcd.Exists.Holds() || !g.Began.IsZero())
+	if !i.Current {
+		return i.diagnose(evidence)
+	}
+	evidence.OperatorWaits, evidence.Restoring = i.Published.waits(&i.Snapshot), i.Published.growsBack()
+	if evidence.LinksFrom == "" && len(reading.Links) > 0 {
+		evidence.Links, evidence.LinksFrom = reading.Links, "ConfigMap "+ConfigMap
+	}
+	if own := i.Observation; len(evidence.Health)+len(evidence.Statuses) == 0 && reading.MemberList.Holds() {
+		// etcd could not be asked, so the operator's reading stands in. That is for the verdict: no decision rests on it.
+		defer func() { i.Observation = own }()
+		observeWith(reading)
+		evidence.Alarms, evidence.Sources = slices.Concat(evidence.Alarms, EvidenceOf(&i.Observation).Alarms), maps.Collect(maps.All(evidence.Sources))
+		for _, source := range []diagnosis.Source{diagnosis.SourceMemberList, diagnosis.SourceHealth, diagnosis.SourceAlarms} {
+			evidence.Sources[source] = diagnosis.Origin{File: "ConfigMap " + ConfigMap}
+		}
+	}
+	i.Published.Diagnosis = i.diagnose(evidence).Diagnosis
+	// The operator cannot publish without quorum, so its advice may be from before a fault.
+	i.Current = !i.Published.LinksOutdated() && !(i.Published.Quorum.Held.Holds() && i.Published.outdatesAdvice())
+	return i
 }
 
-// inspect adds the facts that the operator collects over several passes, and that only the diagnosis finds in one.
-func inspect(seen observe.Observation, evidence diagnosis.Evidence, unread map[string]string) *Inspection {
-	evidence.Restoring, evidence.Stock = seen.Etcd.GrowsBack(), StockInCharge(&seen.Objects)
-	report, s := diagnose(evidence, &seen), &seen.Snapshot
+// diagnose adds the diagnosis, and the facts that the operator collects over several passes and that only the diagnosis
+// finds in one. A report of links counts only while somebody updates it.
+func (i *Inspection) diagnose(e diagnosis.Evidence) *Inspection {
+	o, s := &i.Objects, &i.Snapshot
+	e.Restoring, e.Stock, e.HandedBack = e.Restoring || i.Etcd.GrowsBack(), i.Published == nil && StockInCharge(o), HandedBack(o)
+	switch {
+	case s.LinksAsked:
+		e.Links, e.LinksFrom = facts.NewView(s).BrokenLinks(), "the members' probes"
+	case e.HandedBack:
+		e.Links = nil
+	case StoppedIn(o), e.OperatorAway:
+		e.LinksStale = true
+	}
+	report := diagnosis.Diagnose(e, &i.Observation)
 	if !s.LinksAsked {
 		s.Links = report.Links
 	}
@@ -40,7 +87,9 @@ func inspect(seen observe.Observation, evidence diagnosis.Evidence, unread map[s
 		case f.Code == diagnosis.SplitBrain && !slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.OtherCluster != 0 }):
 			// The member list may be that of the wrong side.
 			s.MemberList, s.Members, s.Leader = facts.Unknown, nil, 0
+			report.Quorum = facts.Unknown
 		}
 	}
-	return &Inspection{Observation: seen, Diagnosis: report, fips: evidence.FIPS, unread: unread}
+	i.Diagnosis, i.fips = report, e.FIPS
+	return i
 }

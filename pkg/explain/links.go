@@ -2,12 +2,10 @@ package explain
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
-	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 // BrokenLink says that one member cannot connect to the peer port of another (rule R21.4).
@@ -28,23 +26,6 @@ func brokenLinks(v *facts.View) (all []BrokenLink) {
 		})
 	}
 	return all
-}
-
-// addLinks makes the document's links the evidence, for a reader who could not read the etcd-members ConfigMap.
-func (e *Explanation) addLinks(evidence *diagnosis.Evidence) {
-	if evidence.LinksFrom != "" || len(e.BrokenLinks) == 0 {
-		return
-	}
-	evidence.LinksFrom, evidence.Links = "ConfigMap "+ConfigMap, nil
-	for _, l := range e.BrokenLinks {
-		// An ID that cannot be parsed is that of no member.
-		from, _ := strconv.ParseUint(l.FromID, 16, 64)
-		to, _ := strconv.ParseUint(l.ToID, 16, 64)
-		evidence.Links = append(evidence.Links, facts.Link{
-			From: facts.MemberID(from), To: facts.MemberID(to), Reaches: facts.False, Error: l.Error, Weakness: l.Weakness,
-			FailedFor: facts.LinkBrokenAfter,
-		})
-	}
 }
 
 // LinksOutdated reports whether the decisions in a diagnosed document rest on other links than the diagnosis has found.

@@ -34,10 +34,7 @@ func (e *Explanation) WithoutOldReports(away *Away, contradicted []Member) {
 		}
 		return
 	}
-	headline := "the operator may not be running"
-	if away.Certain {
-		headline = "no operator runs"
-	}
+	headline := away.headline()
 	e.Facts.Backups, e.Facts.Space = "", ""
 	e.Diagnosis.Summary = headline + "; " + e.Diagnosis.Summary
 	e.Warnings = slices.Insert(e.Warnings, 0, Warning{OperatorNotRunning, headline + ": " + away.Why +

@@ -42,7 +42,7 @@ func NewPreflight(o *observe.Objects, s facts.Snapshot, faults []error) Prefligh
 
 // NewPreflightWithEvidence is Inspection.Preflight for a pass of the operator's own observer. unread says why parts were not read.
 func NewPreflightWithEvidence(seen observe.Observation, evidence diagnosis.Evidence, unread map[string]string) Preflight {
-	return inspect(seen, evidence, unread).Preflight()
+	return (&Inspection{Observation: seen, unread: unread}).diagnose(evidence).Preflight()
 }
 
 // Preflight reports the diagnosis, and asks the same decisions as the operator: about the cluster as it is, and about a
@@ -57,6 +57,9 @@ func (i *Inspection) Preflight() Preflight {
 	}
 	unsound := report.Has(diagnosis.SplitBrain, diagnosis.QuorumLost, diagnosis.RevisionsDiffer, diagnosis.AlarmRaised, diagnosis.MemberRestarting)
 	p.check(&i.Objects, i.Snapshot, i.Faults, !unsound)
+	if i.Away != nil {
+		p.Notes = append(p.Notes, i.Away.headline()+": "+i.Away.Why)
+	}
 	if report.Verdict != diagnosis.Healthy {
 		// The rules count members that answer as healthy, which would contradict the findings.
 		p.Well = nil
@@ -101,6 +104,9 @@ func (p *Preflight) diagnosis(r *diagnosis.Report) {
 		default:
 			p.Against = append(p.Against, text+"; what to do: "+f.Remedy)
 		}
+	}
+	for _, w := range r.Waits {
+		p.Notes = append(p.Notes, w.String())
 	}
 	if len(r.NotLookedAt) > 0 {
 		p.Notes = append(p.Notes, "not looked at: "+strings.Join(r.NotLookedAt, ", "))

@@ -78,7 +78,7 @@ func remedy(unblock string) string {
 	return "to unblock: " + unblock
 }
 
-// Text returns the document for people.
+// Text returns the whole document for people.
 func (e *Explanation) Text() string {
 	p := &page{}
 	p.verdict(e)
@@ -332,7 +332,9 @@ func (p *page) nextSteps(e *Explanation, label string) (said bool) {
 }
 
 // held lists what keeps the Machine from going.
-func (m *Machine) held() string { return cmp.Or(strings.Join(m.HeldBy, "; "), "nothing known") }
+func (m *Machine) held() string {
+	return cmp.Or(strings.Join(m.HeldBy, "; "), "no hook or budget; its drain or the deletion of its instance is unfinished")
+}
 
 func (p *page) facts(e *Explanation) {
 	f := e.Facts
@@ -368,7 +370,7 @@ func word(fact facts.Fact, yes, no string) string {
 
 func orUnknown(s Text) string { return cmp.Or(string(s), "unknown") }
 
-func (p *page) members(e *Explanation) {
+func (p *page) memberTable(e *Explanation) {
 	p.section("MEMBERS")
 	if len(e.Members) == 0 {
 		p.say("  ", "the member list is not known")
@@ -380,6 +382,10 @@ func (p *page) members(e *Explanation) {
 	if len(rows) > 0 {
 		p.table("NAME,ROLE,HEALTH,VERSION,NODE,MACHINE", rows)
 	}
+}
+
+func (p *page) members(e *Explanation) {
+	p.memberTable(e)
 	for _, m := range e.Members {
 		if m.Error != "" {
 			p.say("  "+Printable(m.label())+": ", string(m.Error))

@@ -26,18 +26,11 @@ func (p *page) verdict(e *Explanation) {
 	if r == nil {
 		return
 	}
+	for _, w := range r.Waits {
+		p.wait(w)
+	}
 	for _, f := range r.Findings {
-		p.WriteByte('\n')
-		p.say(severityLabels[f.Severity], f.Message+" ["+f.Code+"]")
-		file := ""
-		for _, c := range f.Evidence {
-			if c.File != file {
-				file = c.File
-				p.say("         in ", file)
-			}
-			p.say("         - ", c.Text)
-		}
-		p.say("         what to do: ", f.Remedy)
+		p.finding(f)
 	}
 	if len(r.NotLookedAt)+len(r.Notes) > 0 {
 		p.WriteByte('\n')
@@ -49,6 +42,31 @@ func (p *page) verdict(e *Explanation) {
 		p.say("Note: ", note)
 	}
 	p.WriteByte('\n')
+}
+
+func (p *page) wait(w diagnosis.Wait) {
+	p.WriteByte('\n')
+	if !w.Overdue {
+		p.say("ONGOING  ", w.String())
+		p.say("         if it lasts: ", w.Remedy)
+		return
+	}
+	p.say("OVERDUE  ", w.String())
+	p.say("         what to do: ", w.Remedy)
+}
+
+func (p *page) finding(f diagnosis.Finding) {
+	p.WriteByte('\n')
+	p.say(severityLabels[f.Severity], f.Message+" ["+f.Code+"]")
+	file := ""
+	for _, c := range f.Evidence {
+		if c.File != file {
+			file = c.File
+			p.say("         in ", file)
+		}
+		p.say("         - ", c.Text)
+	}
+	p.say("         what to do: ", f.Remedy)
 }
 
 // line writes text without wrapping it.

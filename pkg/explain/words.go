@@ -288,40 +288,35 @@ func (b *builder) mayComeFirst() []string {
 	return first
 }
 
-// quorumHeld says whether enough voters are known to be healthy for etcd to work. A voter that was not asked, or whose alarms
-// are not known, may be one.
+// quorumHeld words whether etcd has quorum. The operator's own document has no diagnosis.
 func (b *builder) quorumHeld() Quorum {
 	v, rule := b.view, string(reason.R10_1)
-	if !v.MemberList.Holds() || v.Voters == 0 {
-		why := append([]string{"it is not known whether etcd has quorum, because the member list could not be read"}, b.unread("member_list.json")...)
-		return Quorum{facts.Unknown, Finding{rule, quorumUnknown, strings.Join(why, ": ")}, keepAllUnsure}
+	held, healthy := diagnosis.CountQuorum(v, b.Etcd.Probes)
+	if b.Diagnosis != nil {
+		held = b.Diagnosis.Quorum
 	}
-	healthy, need, unasked, work := v.HealthyVoters, facts.Quorum(v.Voters), 0, ""
-	for _, m := range v.SortedMembers {
-		if m.Learner || m.IsHealthy() {
-			continue
-		}
-		if m.Unreachable && m.Health == facts.Healthy && m.Corrupt.Fails() {
-			// It has moved, and still votes over the connections that it has opened itself.
-			healthy++
-			continue
-		}
-		if m.CountsAs() == facts.HealthUnknown && !b.probes[m.ID].Served.Fails() {
-			unasked++
-		}
-		if why := b.underWork(m.NodeName); why != "" {
-			work += why + "; "
-		}
-	}
+	need, listed := facts.Quorum(v.Voters), v.MemberList.Holds() && v.Voters > 0
 	message := fmt.Sprintf("%d of %d voters are known to be healthy, and quorum is %d", healthy, v.Voters, need)
 	switch {
-	case healthy >= need:
-		return Quorum{facts.True, Finding{rule, quorumHeld, message}, nothingToDo}
-	case b.Diagnosis != nil && b.Diagnosis.QuorumProved:
-		return Quorum{facts.Unknown, Finding{rule, quorumUnknown, message + "; a read has succeeded, so more than that take part"}, keepAllUnsure}
-	case healthy+unasked >= need:
-		why := append([]string{"it is not known whether etcd has quorum", message}, b.unread(healthFile, alarmFile)...)
+	case !listed && held.Fails():
+		lost := facts.First(b.Diagnosis.Findings, func(f diagnosis.Finding) bool { return f.Code == diagnosis.QuorumLost })
+		return Quorum{held, Finding{rule, quorumLost, lost.Message}, lost.Remedy}
+	case !listed:
+		why := append([]string{"it is not known whether etcd has quorum, because the member list could not be read"}, b.unread("member_list.json")...)
 		return Quorum{facts.Unknown, Finding{rule, quorumUnknown, strings.Join(why, ": ")}, keepAllUnsure}
+	case held.Holds():
+		return Quorum{held, Finding{rule, quorumHeld, message}, nothingToDo}
+	case b.Diagnosis != nil && b.Diagnosis.QuorumProved:
+		return Quorum{held, Finding{rule, quorumUnknown, message + "; a read has succeeded, so more than that take part"}, keepAllUnsure}
+	case held == facts.Unknown:
+		why := append([]string{"it is not known whether etcd has quorum", message}, b.unread(healthFile, alarmFile)...)
+		return Quorum{held, Finding{rule, quorumUnknown, strings.Join(why, ": ")}, keepAllUnsure}
+	}
+	work := ""
+	for _, m := range v.SortedMembers {
+		if why := b.underWork(m.NodeName); why != "" && !m.Learner && !m.IsHealthy() {
+			work += why + "; "
+		}
 	}
 	return Quorum{facts.False, Finding{rule, quorumLost, message}, fmt.Sprintf(
 		"%sbring hosts back until %d of %d voters answer, and %s; if those hosts are lost for good, run quorum-restore.sh on a surviving one, or cluster-restore.sh with a backup (docs/restore.md)", work, need, v.Voters, keepAll)}
@@ -381,7 +376,7 @@ func (b *builder) underWork(name facts.NodeName) string {
 		}
 	}
 	if node := b.view.Node(name); node != nil && node.Present.Holds() && node.Cordoned {
-		return fmt.Sprintf("node %s is cordoned for maintenance: wait for that first, and uncordon it", name)
+		return fmt.Sprintf("node %s is cordoned for maintenance: wait for that first", name)
 	}
 	return ""
 }

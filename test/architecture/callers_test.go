@@ -41,7 +41,7 @@ func TestCommandsInspectAClusterInOneWay(t *testing.T) {
 	// The operator makes a Snapshot in each pass.
 	got = slices.DeleteFunc(got, func(name string) bool { return under(name, "pkg/observe/live", "pkg/operator") })
 	// hold only looks up a node's name, and asks no member.
-	if want := []string{"cmd/cli/holdcmd/target.go", "pkg/explain/diagnose.go", "pkg/explain/inspect.go"}; !slices.Equal(got, want) {
+	if want := []string{"cmd/cli/holdcmd/target.go", "pkg/explain/inspect.go"}; !slices.Equal(got, want) {
 		t.Errorf("a Snapshot or a diagnosis is made in %v, want %v; use explain.Inspect", got, want)
 	}
 }

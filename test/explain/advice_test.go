@@ -17,8 +17,8 @@ func TestAdviceFromBeforeQuorumWasLostIsNotRepeated(t *testing.T) {
 		g := stockGather(t, edits...)
 		g.replace(etcdResource, "FSyncController", "ExplanationController")
 		g.replace(clusterOperator, "Progressing, status: 'False'", "Progressing, status: 'True', message: OLD-ADVICE")
-		for _, subcommand := range []string{"explain", "preflight"} {
-			if text, _ := g.run(subcommand, "--from-dir"); strings.Contains(text, "OLD-ADVICE") == lost {
+		for _, subcommand := range []string{"explain --details", "preflight"} {
+			if text, _ := g.run(strings.Fields(subcommand + " --from-dir")...); strings.Contains(text, "OLD-ADVICE") == lost {
 				t.Errorf("%s, quorum lost: %v\n%s", subcommand, lost, text)
 			}
 		}
@@ -33,7 +33,7 @@ func TestAMemberIsRemovedByHandOnlyWhereThisOperatorAddsItAgain(t *testing.T) {
 			g.replace(etcdResource, "FSyncController", "ExplanationController")
 		}
 		g.replace(alarmFile, `"alarms":null`, fmt.Sprintf(`"alarms":[{"memberID":%d,"alarm":2}]`, id))
-		if text, _ := g.run("explain", "--from-dir"); strings.Contains(text, "member remove") != ours {
+		if text, _ := g.run("explain", "--details", "--from-dir"); strings.Contains(text, "member remove") != ours {
 			t.Errorf("this operator is in charge: %v\n%s", ours, text)
 		}
 	}

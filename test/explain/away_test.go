@@ -116,7 +116,7 @@ func TestWhetherAnOperatorRunsIsSaidFirst(t *testing.T) {
 				parts = append(parts, "!node-a leader healthy", "!node-a voter healthy")
 			}
 			g.says(test.start, parts...)
-			text, status := g.run("explain", "--exit-code", "--from-dir")
+			text, status := g.run("explain", "--details", "--exit-code", "--from-dir")
 			second := strings.HasPrefix(strings.Split(text, "\n")[2], "STOPPED  ")
 			if second != strings.Contains(test.start, "operator") || (status == 0) != strings.HasPrefix(test.start, "HEALTHY") {
 				t.Errorf("exit status %d:\n%s", status, text)

@@ -56,6 +56,9 @@ func TestCases(t *testing.T) {
 				t.Error(missing)
 			}
 
+			screen, _ := execute("explain", "--from-dir", root)
+			firstLine(t, screen)
+
 			// Where a person should read the text once more when it changes, the case has it.
 			golden := filepath.Join(folder, "golden.txt")
 			if _, err := os.Stat(golden); err != nil {
@@ -87,7 +90,7 @@ func run(t *testing.T, root, format string) []byte {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
 	c := explain.NewCommand(new(command.Connection))
-	c.SetArgs([]string{"--from-dir", root, "-o", format})
+	c.SetArgs([]string{"--from-dir", root, "-o", format, "--details"})
 	c.SetOut(&stdout)
 	c.SetErr(&stderr)
 	if err := c.Execute(); err != nil {

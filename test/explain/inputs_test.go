@@ -56,7 +56,7 @@ func TestWhatALogSaysIsInTheFirstLine(t *testing.T) {
 	} {
 		g := stockGather(t)
 		g.set(logOfB, lines(line, 12, g.at))
-		text, _ := g.run("explain", "--from-dir")
+		text, _ := g.run("explain", "--details", "--from-dir")
 		if first, _, _ := strings.Cut(text, "\n"); !strings.Contains(first, want) {
 			t.Errorf("%s: want %q in\n%s", line, want, text)
 		}
@@ -86,7 +86,7 @@ func TestTheRestOfAGatherIsReadOrListed(t *testing.T) {
 		g := stockGather(t)
 		g.statuses(func(_ int, s, _ map[string]any) { s["dbSize"], s["dbSizeInUse"] = 7<<30, 7<<30 })
 		g.set(test.file, test.text)
-		text, _ := g.run("explain", "--from-dir")
+		text, _ := g.run("explain", "--details", "--from-dir")
 		if test.want == "" && strings.Contains(text, "is firing") || !strings.Contains(flat(text), test.want) {
 			t.Errorf("%s: want %q in\n%s", test.text, test.want, text)
 		}
@@ -123,16 +123,16 @@ func TestFilesOfHostsAndOfProwAreRead(t *testing.T) {
 		"3.4 in the journal": {map[string]string{"a.txt": strings.Repeat("Nov 14 16:47:27 a etcd[1]: rejected connection (error \"tls: bad certificate\")\n", 2)},
 			"AT RISK: a certificate is rejected"},
 		"killed": {map[string]string{"etcd.log": lines(`{"level":"info","ts":"TIME","msg":"received signal; shutting down"}`, 2, at)},
-			"AT RISK: etcd on etcd exits because it keeps being told to stop"},
-		"no time": {map[string]string{"etcd.log": "flag provided but not defined: -x\nUsage:\n"}, "AT RISK: etcd on etcd exits because a setting"},
+			"AT RISK: etcd on this host exits because it keeps being told to stop"},
+		"no time": {map[string]string{"etcd.log": "flag provided but not defined: -x\nUsage:\n"}, "AT RISK: etcd on this host exits because a setting"},
 		"syslog": {map[string]string{"messages": "11月 14 16:47:27 a etcd: who knows\n11月 14 16:47:27 a systemd[1]: etcd.service: main process exited, code=exited, status=1/FAILURE\n"},
 			`AT RISK: etcd on messages exits: "who knows"`},
 		"the last line after the exit": {map[string]string{"journal": "Nov 14 16:47:27 a etcd[7]: starts\nNov 14 16:47:27 a systemd[1]: etcd.service: Main process exited, code=exited\n" +
 			"Nov 14 16:47:27 a etcd[7]: who knows\nNov 14 16:47:27 a etcd[8]: the next one starts\n"}, `AT RISK: etcd on journal exits: "who knows"`},
 		"one unknown line": {map[string]string{"journal": "Nov 14 16:47:27 a etcd2[7]: invalid thing\n"},
 			`CANNOT TELL: nothing shows whether the members of etcd answer; the log of journal ends with "invalid thing"`},
-		"a journal that goes on": {map[string]string{"etcd.log": crash + lines("TIME a kubelet[1]: text", 30, at.Add(time.Hour))}, "AT RISK: etcd on etcd exits"},
-		"the kernel":             {map[string]string{"etcd.log": quiet + "Jan 01 00:00:00 a kernel: Out of memory: Killed process 7 (etcd)\n"}, "AT RISK: etcd on etcd exits because memory"},
+		"a journal that goes on": {map[string]string{"etcd.log": crash + lines("TIME a kubelet[1]: text", 30, at.Add(time.Hour))}, "AT RISK: etcd on this host exits"},
+		"the kernel":             {map[string]string{"etcd.log": quiet + "Jan 01 00:00:00 a kernel: Out of memory: Killed process 7 (etcd)\n"}, "AT RISK: etcd on this host exits because memory"},
 		"the stock script": {map[string]string{pods + "etcd/0.log": lines(`TIME stderr F member "https://a" dataDir has been destroyed and must be removed`, 1, at)},
 			"AT RISK: etcd on a.example exits because its data is missing"},
 		"no fault": {map[string]string{"etcd.log": quiet}, "CANNOT TELL"},
@@ -147,7 +147,7 @@ func TestFilesOfHostsAndOfProwAreRead(t *testing.T) {
 		if test.files["given"] != "" {
 			root = filepath.Join(root, "given")
 		}
-		if text, _ := execute("explain", "--from-dir", root); !strings.HasPrefix(text, test.want) || !strings.Contains(text, "Note: Th") || strings.Contains(text, "panic: other") {
+		if text, _ := execute("explain", "--details", "--from-dir", root); !strings.HasPrefix(text, test.want) || !strings.Contains(text, "Note: Th") || strings.Contains(text, "panic: other") {
 			t.Errorf("%s: want %q at the top of\n%s", name, test.want, text)
 		}
 	}
@@ -161,7 +161,7 @@ func TestLogsOfTooManyHostsAreListed(t *testing.T) {
 	if err := mustgathertest.Write(root, files); err != nil {
 		t.Fatal(err)
 	}
-	if text, _ := execute("explain", "--from-dir", root); !strings.Contains(text, "host32.log (found, but not read)") {
+	if text, _ := execute("explain", "--details", "--from-dir", root); !strings.Contains(text, "host32.log (found, but not read)") {
 		t.Error(text)
 	}
 }
@@ -210,7 +210,7 @@ func TestMembersThatEtcdctlCannotReachCallForNoRestore(t *testing.T) {
 		g := stockGather(t)
 		g.replace(etcdResource, "FSyncController", operator)
 		g.set(healthFile, "https://192.0.2.10:2379 is healthy: took = 1ms\nhttps://192.0.2.11:2379 is unhealthy: timeout\nhttps://192.0.2.12:2379 is unhealthy: timeout\n")
-		if text, status := g.run("explain", "--exit-code", "--from-dir"); status != 3 || strings.Contains(text, "restore.sh") || strings.Contains(text, "oc delete") {
+		if text, status := g.run("explain", "--details", "--exit-code", "--from-dir"); status != 3 || strings.Contains(text, "restore.sh") || strings.Contains(text, "oc delete") {
 			t.Errorf("exit status %d:\n%s", status, text)
 		}
 	}

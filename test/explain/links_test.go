@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -13,6 +14,8 @@ import (
 	ft "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather/mustgathertest"
 )
 
 const brokenLink = "etcd cannot connect from node-b to node-c on port 2380: i/o timeout"
@@ -34,13 +37,23 @@ func (g *gather) publish(edits ...ft.Edit) {
 	if err != nil {
 		g.Fatal(err)
 	}
-	g.addConfigMap(explain.ConfigMap, explain.Key, string(text))
+	s, root := ft.New(edits...), g.TempDir()
+	written := mustgathertest.Write(root, mustgathertest.Files(&s))
+	seen, err := mustgather.Read(root)
+	if err = errors.Join(written, err); err != nil {
+		g.Fatal(err)
+	}
+	reading, err := explain.Reading(seen.Etcd, &s)
+	if err != nil {
+		g.Fatal(err)
+	}
+	g.addConfigMap(explain.ConfigMap, explain.Key, string(text), explain.ReadingKey, string(reading))
 }
 
 // says checks the start of what explain prints, and its other parts. One that begins with ! must not be there.
 func (g *gather) says(start string, parts ...string) {
 	g.Helper()
-	out, _ := g.run("explain", "--from-dir")
+	out, _ := g.run("explain", "--details", "--from-dir")
 	text := strings.Join(strings.Fields(out), " ")
 	if !strings.HasPrefix(text, start) {
 		g.Errorf("it does not begin with %q:\n%s", start, out)

@@ -20,6 +20,7 @@ var notFollowed = map[string]string{
 	"LogWarnings":         "it stands for what no rule knows, and has no remedy of its own",
 	"OOMKilled":           "the lab touches no cgroups, so its containers have no memory limit",
 	"NodePressure":        "the lab's kubelets share the machine's disk, memory and process IDs, which a test must not use up",
+	"NotRestarted":        "it takes a sosreport, and the lab's hosts have no journal for its remedy to read",
 	"ClockDrift":          "all hosts have the machine's clock, and no namespace of Linux can shift it",
 	"KubeletCertificates": "the lab's kubelets are given their certificates, and request none",
 }

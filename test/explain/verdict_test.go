@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -79,9 +80,13 @@ func (g *gather) statuses(change func(i int, status, header map[string]any)) {
 	g.set(statusFile, string(text))
 }
 
-func (g *gather) addConfigMap(name, key, value string) {
+func (g *gather) addConfigMap(name string, keysAndValues ...string) {
+	data := map[string]string{}
+	for pair := range slices.Chunk(keysAndValues, 2) {
+		data[pair[0]] = pair[1]
+	}
 	text, _ := json.Marshal(map[string]any{"kind": "ConfigMap", "metadata": map[string]string{"name": name, "namespace": "openshift-etcd"},
-		"data": map[string]string{key: value}})
+		"data": data})
 	g.set(configMaps, g.get(configMaps)+"---\n"+string(text)+"\n")
 }
 
@@ -183,7 +188,7 @@ func TestBothCommandsTellTheSameTruth(t *testing.T) {
 			if test.change != nil {
 				test.change(g)
 			}
-			explained, status := g.run("explain", "--exit-code", "--must-gather")
+			explained, status := g.run("explain", "--details", "--exit-code", "--must-gather")
 			verdict := map[int]string{healthy: "HEALTHY: ", atRisk: "AT RISK: ", down: "DOWN: ", cannotTell: "CANNOT TELL: "}[test.status]
 			if status != test.status || !strings.HasPrefix(explained, verdict) {
 				t.Errorf("explain exits with %d:\n%s", status, explained)
@@ -210,8 +215,6 @@ func TestBothCommandsTellTheSameTruth(t *testing.T) {
 }
 
 func TestTheFilesAreDiagnosedBesideWhatTheOperatorPublished(t *testing.T) {
-	published, _ := stockGather(t).run("explain", "-o", "json", "--from-dir")
-	published = strings.NewReplacer(`"directory"`, `"live"`, `"stockOperator": true`, `"stockOperator": false`).Replace(published)
 	const used, judged = "as its operator sees it", "judged from a directory"
 	for name, test := range map[string]struct {
 		change        func(*gather)
@@ -228,9 +231,9 @@ func TestTheFilesAreDiagnosedBesideWhatTheOperatorPublished(t *testing.T) {
 	} {
 		g := stockGather(t)
 		g.replace(etcdResource, "FSyncController", "ExplanationController")
-		g.addConfigMap("etcd-explanation", "explanation.json", published)
+		g.publish()
 		test.change(g)
-		if text, status := g.run("explain", "--from-dir"); status != 0 || !strings.HasPrefix(text, test.verdict) || !strings.Contains(text, test.then) {
+		if text, status := g.run("explain", "--details", "--from-dir"); status != 0 || !strings.HasPrefix(text, test.verdict) || !strings.Contains(text, test.then) {
 			t.Errorf("%s: exit status %d:\n%s", name, status, text)
 		}
 	}

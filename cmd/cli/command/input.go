@@ -14,7 +14,7 @@ type Input struct {
 
 // AddFlags adds --from-dir and its synonym --must-gather.
 func (in *Input) AddFlags(c *cobra.Command) {
-	c.Flags().StringVar(&in.Gather, "from-dir", "", "must-gather, output of oc adm inspect, sosreport or etcd log, as a directory or a file")
+	c.Flags().StringVar(&in.Gather, "from-dir", "", "must-gather, output of oc adm inspect, sosreport, etcd log, etcdctl output or object, as a directory or a file; - is standard input")
 	c.Flags().StringVar(&in.Gather, "must-gather", "", "the same as --from-dir")
 }
 

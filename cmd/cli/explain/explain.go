@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/spf13/cobra"
-	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/command"
@@ -30,22 +29,27 @@ var assumed = []string{
 
 const listsAreComplete = "lists in the directory are complete: what is not in them does not exist"
 
+// detailedText is the format that --details makes of text.
+const detailedText = "details"
+
 var formats = []string{"text", "json", "yaml", "html"}
 
 // NewCommand returns the subcommand `explain`.
 func NewCommand(connection *command.Connection) *cobra.Command {
 	var input command.Input
 	var output string
-	var exitCode, watching bool
+	var exitCode, watching, details bool
 	c := &cobra.Command{
 		Use:   "explain",
 		Short: "Say whether etcd is healthy, what is wrong with it, and what the operator does about it",
-		Long: `Prints a verdict on etcd's health (healthy, at risk, down or cannot tell), then the findings with their evidence and
-remedies, then what the operator does with members, Machines, drains and revisions. It changes nothing.
+		Long: `Prints a verdict on etcd's health (healthy, at risk, down or cannot tell), what each unfinished replacement,
+drain, rollout or upgrade waits for, the findings with their remedies, and what the operator does next. That fits one
+screen; --details prints the rest. It changes nothing.
 
-With --from-dir it reads a must-gather, the output of oc adm inspect, Prow's gather-extra, sosreports or etcd's logs, and
-contacts no cluster. It also works for a cluster that runs the stock operator.`,
+With --from-dir it reads a must-gather, the output of oc adm inspect, Prow's gather-extra, sosreports, etcd's logs, the
+output of etcdctl or single objects, and contacts no cluster. It also works for a cluster that runs the stock operator.`,
 		Example: `  oc etcd explain
+  oc get co etcd -o yaml | oc etcd explain --from-dir -
   oc etcd explain --from-dir must-gather.tar.gz -o html > etcd.html
   cluster-etcd-operator explain --from-dir must-gather.tar.gz -o json | jq .membership`,
 		Args: cobra.NoArgs,
@@ -68,6 +72,9 @@ contacts no cluster. It also works for a cluster that runs the stock operator.`,
 			return nil
 		},
 		RunE: func(c *cobra.Command, _ []string) (err error) {
+			if details && output == "text" {
+				output = detailedText
+			}
 			var document *explain.Explanation
 			var cluster *livegather.Cluster
 			if input.Gather != "" {
@@ -90,6 +97,7 @@ contacts no cluster. It also works for a cluster that runs the stock operator.`,
 	}
 	input.AddFlags(c)
 	c.Flags().BoolVar(&exitCode, "exit-code", false, "exit with the verdict: 0 healthy, 3 at risk, 4 down, 5 cannot tell")
+	c.Flags().BoolVar(&details, "details", false, "print all findings with their evidence, and all that this operator does or would do")
 	c.Flags().BoolVarP(&watching, "watch", "w", false, "print the document again whenever it changes, until interrupted")
 	c.Flags().StringVarP(&output, "output", "o", "text", "format of the document: text, json, yaml or html")
 	// This cannot fail for a flag that exists.
@@ -112,10 +120,12 @@ func statusOf(report *diagnosis.Report) error {
 }
 
 func encode(document *explain.Explanation, format string) ([]byte, error) {
-	if format == "text" {
+	switch format {
+	case "text":
+		return []byte(document.Screen()), nil
+	case detailedText:
 		return []byte(document.Text()), nil
-	}
-	if format == "html" {
+	case "html":
 		return htmlreport.Render(document)
 	}
 	text, err := document.JSON()
@@ -137,23 +147,21 @@ func fromDirectory(path string) (*explain.Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
-	published, unreadable := publishedIn(gathered)
-	return judge(gathered, published, unreadable), nil
+	return judge(gathered), nil
 }
 
 // judge diagnoses what was gathered. It adds what the operator published if that is current, or else asks its rules.
-// unreadable says why there is no published document, if it is damaged.
-func judge(gathered *mustgather.Gathered, published *explain.Explanation, unreadable error) *explain.Explanation {
-	gathered.Evidence.LinksStale = gathered.Evidence.LinksStale || published != nil && !published.Current()
+func judge(gathered *mustgather.Gathered) *explain.Explanation {
 	seen := explain.Inspect(gathered)
-	away, contradicted := seen.OperatorAway(gathered, published), seen.Contradicts(published)
-	if away != nil {
-		gathered.Evidence.OperatorAway, gathered.Evidence.LinksStale = true, true
-		seen = explain.Inspect(gathered)
-	} else if published != nil && len(contradicted) == 0 {
-		if published.Diagnose(gathered.Evidence, &gathered.Objects); !outdated(published) {
-			return published
+	published := seen.Published
+	if seen.Current {
+		// What could not be read may have shown that the operator was gone.
+		for _, w := range gathered.Warnings {
+			if w.Reason == mustgather.FileUnreadable && gathered.Began.IsZero() {
+				published.Warnings = append(published.Warnings, explain.Warning(w))
+			}
 		}
+		return published
 	}
 	in := explain.Input{
 		Decisions: decide.About(seen.Snapshot), Objects: seen.Objects, Etcd: seen.Etcd, Source: explain.SourceDirectory, Assumed: assumed,
@@ -166,36 +174,10 @@ func judge(gathered *mustgather.Gathered, published *explain.Explanation, unread
 	for _, w := range gathered.Warnings {
 		in.Warnings = append(in.Warnings, explain.Warning(w))
 	}
-	if unreadable != nil {
-		in.Warnings = append(in.Warnings, explain.Warning{Reason: explain.InputUnreadable, Message: unreadable.Error()})
+	if seen.Unreadable != nil {
+		in.Warnings = append(in.Warnings, explain.Warning{Reason: explain.InputUnreadable, Message: seen.Unreadable.Error()})
 	}
 	document := explain.New(in)
-	document.WithoutOldReports(away, contradicted)
+	document.WithoutOldReports(seen.Away, seen.Contradicts(published))
 	return &document
-}
-
-// outdated reports whether the operator's advice is from before a fault, or before a link broke or was repaired. The
-// operator cannot publish without quorum.
-func outdated(published *explain.Explanation) bool {
-	return published.LinksOutdated() ||
-		published.Quorum.Held.Holds() && published.Diagnosis.Has(diagnosis.QuorumLost, diagnosis.SplitBrain, diagnosis.RevisionsDiffer)
-}
-
-// publishedIn returns the operator's document; nil if there is none, or if the operator was stopped or rolled back.
-func publishedIn(gathered *mustgather.Gathered) (*explain.Explanation, error) {
-	i := slices.IndexFunc(gathered.ConfigMaps, func(c corev1.ConfigMap) bool { return c.Name == explain.ConfigMap })
-	if i < 0 || !gathered.Objects.Etcd.Exists.Holds() || explain.StoppedIn(&gathered.Objects) || explain.HandedBack(&gathered.Objects) {
-		return nil, nil
-	}
-	document, err := documentIn(&gathered.ConfigMaps[i])
-	if err != nil {
-		return nil, err
-	}
-	// What could not be read may have shown that the operator was gone.
-	for _, w := range gathered.Warnings {
-		if w.Reason == mustgather.FileUnreadable {
-			document.Warnings = append(document.Warnings, explain.Warning(w))
-		}
-	}
-	return document, nil
 }

@@ -82,6 +82,10 @@ func gist(e explain.Explanation) ([]byte, error) {
 	}
 	if d := e.Diagnosis; d != nil {
 		e.Diagnosis = &diagnosis.Report{Verdict: d.Verdict, NotLookedAt: d.NotLookedAt}
+		for _, w := range d.Waits {
+			w.Age = ""
+			e.Diagnosis.Waits = append(e.Diagnosis.Waits, w)
+		}
 		for _, f := range d.Findings {
 			e.Diagnosis.Findings = append(e.Diagnosis.Findings, diagnosis.Finding{Code: f.Code, Severity: f.Severity, Members: f.Members})
 		}
@@ -98,10 +102,10 @@ type printer struct {
 
 func (p *printer) print(document *explain.Explanation) error {
 	before := ""
-	switch {
-	case p.format == "text" && p.terminal:
+	switch isText := p.format == "text" || p.format == detailedText; {
+	case isText && p.terminal:
 		before = "\x1b[H\x1b[2J\x1b[3J"
-	case p.format == "text" && p.printed:
+	case isText && p.printed:
 		before = "\n" + strings.Repeat("=", 100) + "\n\n"
 	case p.format == "yaml" && p.printed:
 		before = "---\n"

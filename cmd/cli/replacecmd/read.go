@@ -20,7 +20,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/replacement"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
-	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
 
@@ -36,6 +35,8 @@ type reading struct {
 	set bool
 	// away says that no operator runs; empty if one does.
 	away string
+	// chains say what each unfinished operation waits for, as `explain` does.
+	chains []string
 }
 
 // read reads the cluster as `explain` does, and decides the next step.
@@ -45,7 +46,10 @@ func (r *run) read(ctx context.Context) (*reading, error) {
 		return nil, err
 	}
 	seen := explain.Inspect(gathered)
-	now := &reading{Gathered: gathered, view: facts.NewView(&seen.Snapshot)}
+	now := &reading{Gathered: gathered, view: facts.NewView(&seen.Snapshot), away: operatorIsAway(gathered, seen.Away)}
+	for _, w := range seen.Diagnosis.Waits {
+		now.chains = append(now.chains, w.String())
+	}
 	r.decide(ctx, now)
 	switch {
 	case slices.ContainsFunc(now.Damage, apierrors.IsForbidden):
@@ -90,7 +94,6 @@ func (r *run) decide(ctx context.Context, now *reading) {
 		now.Notes = append(now.Notes, notes...)
 	}
 	// The operator may have died with the host. Its successor finds the copy booted and the dead Machine deleting.
-	now.away = r.operatorIsAway(ctx, now)
 	if now.away != "" && !now.Dead && (now.Action == replacement.Create || now.Action == replacement.Delete) {
 		now.Action, now.Why = replacement.Blocked, now.away
 	}
@@ -119,14 +122,14 @@ func otherRules(o *observe.Objects) string {
 	return ""
 }
 
-func (r *run) operatorIsAway(ctx context.Context, now *reading) string {
-	const look = "; see `oc get pods -n openshift-etcd-operator`"
-	switch away, err := livegather.OperatorAway(ctx, r.cluster.Get, time.Now()); {
-	case err != nil:
-		now.Damage = append(now.Damage, err)
-		return "it is not known whether the operator runs" + look
-	case away != "":
-		return "the operator does not run, or its new pod is still waiting for the lease" + look
+func operatorIsAway(g *mustgather.Gathered, away *explain.Away) string {
+	switch {
+	case away != nil && away.Certain:
+		return "the operator does not run: " + away.Why + "; " + away.Remedy
+	case away != nil:
+		return "the operator may not be running: " + away.Why + "; " + away.Remedy
+	case g.OperatorLease.Exists == facts.Unknown:
+		return "it is not known whether the operator runs; check `oc get leases -n openshift-etcd-operator`"
 	}
 	return ""
 }
@@ -201,7 +204,7 @@ func (now *reading) setCreates() facts.Fact {
 // refusal returns why the command stops, with what the Machines say and what could not be read.
 func (now *reading) refusal() error {
 	causes := []error{errors.New(now.Why)}
-	for _, line := range slices.Concat(now.Notes, now.links(), now.troubles()) {
+	for _, line := range slices.Concat(now.Notes, now.links(), now.chains) {
 		causes = append(causes, errors.New(line))
 	}
 	return errors.Join(append(causes, now.Damage...)...)

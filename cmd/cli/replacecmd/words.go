@@ -2,7 +2,6 @@ package replacecmd
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -10,10 +9,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/replacement"
-	"github.com/openshift/cluster-etcd-operator/pkg/explain"
-	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 const howToStop = "Ctrl-C stops this command without harm, and the same command continues."
@@ -97,60 +93,8 @@ func (now *reading) progress() []string {
 			lines = append(lines, "Retrying: "+firstLine(err))
 		}
 	}
-	operator := now.operatorSays()
-	if now.away != "" {
-		// What it has published is out of date.
-		operator = nil
-		if now.away != now.Why {
-			operator = []string{"Note: " + now.away}
-		}
+	if now.away != "" && now.away != now.Why {
+		lines = append(lines, "Note: "+now.away)
 	}
-	return slices.Concat(lines, now.Notes, now.links(), now.troubles(), operator)
-}
-
-// troubles are the Machines' own words on why they get no host, or are not drained.
-func (now *reading) troubles() (lines []string) {
-	for i := range now.Objects.Machines.Items {
-		m := &now.Objects.Machines.Items[i]
-		for _, trouble := range observe.MachineTroubles(m) {
-			lines = append(lines, "Machine "+m.Name+": "+trouble)
-		}
-	}
-	return lines
-}
-
-// operatorSays returns what the operator has published about members, and about what holds the old Machine.
-func (now *reading) operatorSays() (lines []string) {
-	var document explain.Explanation
-	for _, c := range now.ConfigMaps {
-		if c.Name == explain.ConfigMap && json.Unmarshal([]byte(c.Data[explain.Key]), &document) != nil {
-			return nil
-		}
-	}
-	// The document lags behind. If it is about other members, it would contradict the lines before.
-	if now.view.MemberList.Holds() && !sameMembers(document.Members, now.view.Members) {
-		return nil
-	}
-	if m := document.Membership; m.Message != "" && m.Reason != string(reason.MembershipAsExpected) {
-		lines = append(lines, "Operator: "+m.Message)
-	}
-	for _, r := range document.Refused {
-		line := "Operator: " + r.Message
-		if (r.Action == "AddLearner" || r.Action == "PromoteLearner") && !slices.Contains(lines, line) &&
-			(now.old == nil || string(r.Machine) != now.old.Name) {
-			lines = append(lines, line)
-		}
-	}
-	for _, m := range document.Machines {
-		if now.old != nil && m.Name == now.old.Name && len(m.HeldBy) > 0 {
-			lines = append(lines, "Machine "+m.Name+" is held by "+m.HeldBy[0])
-		}
-	}
-	return lines
-}
-
-func sameMembers(published []explain.Member, read []facts.Member) bool {
-	return len(published) == len(read) && !slices.ContainsFunc(read, func(r facts.Member) bool {
-		return !slices.ContainsFunc(published, func(p explain.Member) bool { return p.MemberID == r.ID.String() && p.Voting != r.Learner })
-	})
+	return slices.Concat(lines, now.Notes, now.links(), now.chains)
 }

@@ -1,48 +1,16 @@
 package replacecmd
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
 
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	world "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
-	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
-
-func TestTheOperatorIsQuotedOnlyAboutThePresentMembers(t *testing.T) {
-	var document explain.Explanation
-	document.Membership.Message = "it waits"
-	for _, m := range world.New(world.Learner(world.D)).Members {
-		document.Members = append(document.Members, explain.Member{MemberID: m.ID.String(), Voting: !m.Learner})
-	}
-	text, err := json.Marshal(document)
-	if err != nil {
-		t.Fatal(err)
-	}
-	gathered := &mustgather.Gathered{ConfigMaps: []corev1.ConfigMap{
-		{ObjectMeta: metav1.ObjectMeta{Name: explain.ConfigMap}, Data: map[string]string{explain.Key: string(text)}},
-	}}
-	for name, test := range map[string]struct {
-		read facts.Snapshot
-		want []string
-	}{
-		"the same members": {world.New(world.Learner(world.D)), []string{"Operator: it waits"}},
-		"one was promoted": {world.New(world.Voter(world.D)), nil},
-		"one was removed":  {world.New(), nil},
-	} {
-		now := reading{Gathered: gathered, view: facts.NewView(&test.read)}
-		if got := now.operatorSays(); !slices.Equal(got, test.want) {
-			t.Errorf("%s: %q, want %q", name, got, test.want)
-		}
-	}
-}
 
 func TestThePlanAndTheProgressNameABrokenLink(t *testing.T) {
 	s := world.New(world.CutOneWay(world.B, world.C))

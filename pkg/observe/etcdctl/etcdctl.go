@@ -47,10 +47,16 @@ func PlainMemberList(output []byte) (members []Member) {
 		id, _ := strconv.ParseUint(match[1], 16, 64)
 		members = append(members, Member{ID: id, Name: match[2], PeerURLs: urls(match[3]), ClientURLs: urls(match[4]), Learner: match[5] == "true"})
 	}
+	for _, row := range tableRows(output, "PEER ADDRS") {
+		members = append(members, Member{number(row["ID"], 16), row["NAME"], urls(row["PEER ADDRS"]), urls(row["CLIENT ADDRS"]), row["IS LEARNER"] == "true"})
+	}
 	return members
 }
 
 var plainHealth = regexp.MustCompile(`(?m)^(\S+) is (healthy|unhealthy): (?:[a-z ]+ proposal: )?(?:took = )?(.*?)\s*$`)
+
+// noStatus is what `endpoint status` prints instead of a row.
+var noStatus = regexp.MustCompile(`Failed to get the status of endpoint (\S+) \((.*)\)`)
 
 // Health parses `endpoint health`, also without -w json. With an error, it returns the rows before the damage.
 func Health(output []byte) ([]HealthRow, error) {
@@ -65,8 +71,15 @@ func Health(output []byte) ([]HealthRow, error) {
 			health = append(health, HealthRow{Endpoint: row.Endpoint, Healthy: *row.Health, Took: took, Error: row.Error})
 		}
 	}
-	if err == nil || len(all) > 0 {
+	if len(health) > 0 {
 		return health, err
+	}
+	for _, row := range tableRows(output, "HEALTH") {
+		took, _ := time.ParseDuration(row["TOOK"])
+		health, err = append(health, HealthRow{row["ENDPOINT"], row["HEALTH"] == "true", took, row["ERROR"]}), nil
+	}
+	for _, match := range noStatus.FindAllStringSubmatch(string(output), -1) {
+		health, err = append(health, HealthRow{Endpoint: match[1], Error: match[2]}), nil
 	}
 	for _, match := range plainHealth.FindAllStringSubmatch(string(output), -1) {
 		row := HealthRow{Endpoint: match[1], Healthy: match[2] == "healthy"}
@@ -83,6 +96,9 @@ func Health(output []byte) ([]HealthRow, error) {
 // Status parses `endpoint status`, which has no row for an endpoint that did not answer. With an error, it returns the
 // rows before the damage.
 func Status(output []byte) ([]StatusRow, error) {
+	if table := statusTable(output); len(table) > 0 {
+		return table, nil
+	}
 	all, err := rows[struct {
 		Endpoint string
 		Status   *struct {

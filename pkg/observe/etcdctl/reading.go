@@ -64,7 +64,7 @@ func (o *Output) RowsOf(m Member) (*HealthRow, *StatusRow) {
 	isOwn := func(s StatusRow) bool { return s.ClusterID == o.ClusterID && s.MemberID == m.ID }
 	there := cmp.Or(
 		facts.Find(o.Statuses, func(s StatusRow) bool { return m.Serves(s.Endpoint) && isOwn(s) }),
-		facts.Find(o.Statuses, func(s StatusRow) bool { return m.Serves(s.Endpoint) && s.ClusterID != 0 }))
+		facts.Find(o.Statuses, func(s StatusRow) bool { return m.Serves(s.Endpoint) && s.ClusterID|s.MemberID != 0 }))
 	if there != nil && there.ClusterID == o.ClusterID && !isOwn(*there) &&
 		slices.ContainsFunc(o.Members, func(other Member) bool { return other.ID == there.MemberID }) {
 		// Another member answers at its address, as after a replacement that got the address of a lost host.

@@ -6,7 +6,9 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -35,6 +37,7 @@ var events = []struct {
 	{"ready to serve client requests", "", "ready to serve client requests", diagnosis.Serving},
 	{"received signal; shutting down", "", " signal, shutting down", diagnosis.Stopped},
 	{"peer became active", "", " became active", diagnosis.PeerActive},
+	{"established TCP streaming", "", "established a TCP streaming", diagnosis.PeerActive},
 }
 
 // defragmenting is the start of a defragmentation.
@@ -56,8 +59,9 @@ type Member struct {
 	elected map[uint64]time.Time
 	// spans has the times that were read of each file.
 	spans map[string]span
-	// entries counts the lines that etcd wrote, and others those with a time in another format.
-	entries, others int
+	// entries counts the lines that etcd wrote, and others those with a time in another format. ofClient counts the
+	// entries that any client of etcd may write too.
+	entries, others, ofClient int
 	// busy is the last defragmentation in the file that is being read, and leaderless the last wait for a leader.
 	busy, leaderless span
 	// identified is the time of the line that the ID is from, and newest that of etcd's last line.
@@ -129,19 +133,49 @@ func (m *Member) Read(name string, from io.Reader) error {
 	}
 }
 
-// unwrapped returns the line of etcd that Docker, or a supervisor such as k0s, has quoted in one of its own.
+// unwrapped returns the line of etcd that Docker, the journal, a log store or a supervisor such as k0s has quoted in one
+// of its own. A damaged line is skipped.
 func unwrapped(line []byte) []byte {
-	quoted, docker := bytes.CutPrefix(line, []byte(`{"log":`))
-	if !docker {
-		i := bytes.Index(line[:min(len(line), 256)], []byte(`="{\"level`))
-		if i < 0 {
-			return line
-		}
-		quoted = line[i+1:]
+	if bytes.Contains(line[:min(len(line), 64)], []byte(`{"level"`)) {
+		return line
 	}
-	var text string
-	_ = json.NewDecoder(bytes.NewReader(quoted)).Decode(&text) // A damaged line is skipped.
-	return []byte(text)
+	if bytes.Contains(line, []byte(`"__REALTIME_TIMESTAMP"`)) {
+		var entry struct {
+			Micros  int64  `json:"__REALTIME_TIMESTAMP,string"`
+			Tag     string `json:"SYSLOG_IDENTIFIER"`
+			PID     string `json:"_PID"`
+			Message string
+		}
+		_ = json.Unmarshal(line, &entry)
+		line = fmt.Appendf(nil, "%s %s[%s]: %s", time.UnixMicro(entry.Micros).UTC().Format(time.RFC3339), entry.Tag, entry.PID, entry.Message)
+	}
+	quoted, wrapped := bytes.CutPrefix(line, []byte(`{"log":`))
+	if i := bytes.Index(line, []byte(`"{\"level`)); i >= 0 {
+		quoted, wrapped = line[i:], true
+	}
+	if wrapped {
+		var text string
+		_ = json.NewDecoder(bytes.NewReader(quoted)).Decode(&text)
+		line = []byte(text)
+	}
+	return fromConsole(line)
+}
+
+// consoleHead matches the time, the level, the logger and the caller. A terminal turns the tabs between them into spaces.
+var consoleHead = regexp.MustCompile(`(20\d\d-\S+)\s+(debug|info|warn|error|panic|fatal)\s+(?:\S+\s+)?\S+\.go:\d+\s+`)
+
+// fromConsole returns a line of --log-format console as JSON, and any other as it is.
+func fromConsole(line []byte) []byte {
+	if !bytes.Contains(line, []byte(".go:")) || bytes.Contains(line, []byte(`"msg":`)) {
+		return line
+	}
+	at := consoleHead.FindSubmatchIndex(line)
+	if at == nil {
+		return line
+	}
+	message, fields, _ := bytes.Cut(line[at[1]:], []byte(`{"`))
+	return fmt.Appendf(nil, `{"level":%q,"ts":%q,"msg":%q,"%s`, line[at[4]:at[5]], line[at[2]:at[3]],
+		bytes.TrimSpace(message), bytes.ReplaceAll(fields, []byte(`": `), []byte(`":`)))
 }
 
 // lineEnds turns each carriage return into a line feed.
@@ -159,7 +193,7 @@ func (r lineEnds) Read(p []byte) (int, error) {
 }
 
 // HasEntries reports whether any line was etcd's.
-func (m *Member) HasEntries() bool { return m.entries > 0 }
+func (m *Member) HasEntries() bool { return m.entries > m.ofClient }
 
 // Unparsed returns the number of lines that have a time but no known format, if those are most.
 func (m *Member) Unparsed() int {
@@ -202,6 +236,9 @@ func (m *Member) count(e record, at time.Time) {
 	// Traces are half of a slow member's log, and repeat its slow requests.
 	if m.entries++; begins(e.message, "trace[") {
 		return
+	}
+	if begins(e.message, "retrying of unary invoker") || begins(e.message, handshakeFailed) {
+		m.ofClient++
 	}
 	for i := range events {
 		if event := &events[i]; e.plain && bytes.Contains(e.message, []byte(event.plain)) || !e.plain && begins(e.message, event.message) {
@@ -261,7 +298,7 @@ func (m *Member) event(e record, l diagnosis.Line) {
 		m.busy = span{l.At.Add(-l.Took - time.Second), l.At.Add(2 * time.Second)}
 		m.log.Note(l)
 	case diagnosis.SlowApply, diagnosis.SlowSync, diagnosis.LateHeartbeat:
-		if m.busy.delays(l) || l.Kind == diagnosis.SlowApply && m.leaderless.delays(l) {
+		if m.busy.delays(l) || l.Kind == diagnosis.SlowApply && (m.leaderless.delays(l) || e.isProbe()) {
 			return
 		}
 		if text := e.largeRead(); text != "" {

@@ -32,13 +32,17 @@ var fatal = []string{"panic: ", "fatal error: ", "unexpected fault address ", "f
 // systemd begins what that says of etcd.
 const systemd = "etcd.service: "
 
-// witnesses are lines in which systemd, the kernel and the stock pod's script say why etcd does not run.
+// handshakeFailed begins gRPC's reason why etcd's gateway cannot connect to etcd. etcd itself only logs "bad certificate".
+const handshakeFailed = "handshake failed: "
+
+// witnesses are lines in which systemd, the kernel, gRPC and the stock pod's script say why etcd does not work.
 var witnesses = []struct {
 	begin, later string
 	letter       byte
 }{
 	{systemd, "ain process exited, code=exited", 'f'}, {"Killed process ", "(etcd)", 'f'},
 	{`member "`, "dataDir has been destroyed", 'f'}, {`member "`, "not found in member list", 'w'},
+	{handshakeFailed, "x509: ", 'w'},
 }
 
 var (
@@ -208,6 +212,17 @@ func (e record) took(field, words string) time.Duration {
 		return durationOf(plainDuration.Find(after(e.message, words)))
 	}
 	return durationOf(value(after(e.message, field)))
+}
+
+// isProbe reports whether a slow request is a health check: a read of the key "health", or that of /readyz and /health,
+// which has no key. It waits while a member has no leader or receives a snapshot, however fast the disk is.
+func (e record) isProbe() bool {
+	_, request, _ := bytes.Cut(e.message, []byte(`"request":"`))
+	if e.plain {
+		request = after(e.message, "range request")
+	}
+	request = bytes.TrimPrefix(request, []byte(`key:\"\\000\" `))
+	return begins(request, `key:\"health\"`) || begins(request, "limit:1 ")
 }
 
 // largeRead describes a slow request whose answer has 10 MB or more. The line ends with that size.

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -57,8 +58,7 @@ var resources = []struct {
 	{"cluster-scoped-resources/config.openshift.io/clusterversions.json", config + "clusterversions", polled},
 	{"cluster-scoped-resources/config.openshift.io/infrastructures.json", config + "infrastructures", polled},
 	{"cluster-scoped-resources/config.openshift.io/networks.json", config + "networks", polled},
-	{"cluster-scoped-resources/config.openshift.io/clusteroperators.json",
-		config + "clusteroperators?fieldSelector=metadata.name=etcd", watched},
+	{"cluster-scoped-resources/config.openshift.io/clusteroperators.json", config + "clusteroperators", watched},
 	{"cluster-scoped-resources/operator.openshift.io/etcds.json", etcds, watched},
 	{"cluster-scoped-resources/operator.openshift.io/kubeapiservers.json",
 		"/apis/operator.openshift.io/v1/kubeapiservers", polled},
@@ -80,6 +80,22 @@ var resources = []struct {
 	{"namespaces/openshift-apiserver/core/pods.json", "/api/v1/namespaces/openshift-apiserver/pods", polled},
 	{"namespaces/openshift-oauth-apiserver/core/pods.json", "/api/v1/namespaces/openshift-oauth-apiserver/pods", polled},
 	{"namespaces/kube-system/core/configmaps.json", "/api/v1/namespaces/kube-system/configmaps", polled},
+	{"namespaces/openshift-etcd/core/events.json", etcdCore + "events?fieldSelector=type=Warning", cached},
+	{"namespaces/openshift-machine-api/core/events.json", "/api/v1" + machineAPI + "events?fieldSelector=type=Warning", cached},
+	{"cluster-scoped-resources/certificates.k8s.io/certificatesigningrequests.json",
+		"/apis/certificates.k8s.io/v1/certificatesigningrequests", cached},
+	{"cluster-scoped-resources/machineconfiguration.openshift.io/machineconfigpools.json",
+		"/apis/machineconfiguration.openshift.io/v1/machineconfigpools", cached},
+}
+
+// byName are the objects that are requested by name if their list fails. They show what the operator does.
+var byName = map[string]string{etcds: "cluster", etcdCore + "configmaps": "etcd-explanation", config + "clusteroperators": "etcd"}
+
+// controllers are the containers whose logs say why a Machine, a drain or a CSR waits.
+var controllers = []struct{ namespace, selector, container string }{
+	{"openshift-machine-api", "k8s-app=controller", "machine-controller"},
+	{"openshift-machine-config-operator", "k8s-app=machine-config-controller", "machine-config-controller"},
+	{"openshift-cluster-machine-approver", "app=machine-approver", "machine-approver-controller"},
 }
 
 // origins name each source of evidence by the command that shows it, and give the prefix of its files.
@@ -125,10 +141,20 @@ func (c *Cluster) gather(ctx context.Context, everything bool) (*mustgather.Gath
 			if !apierrors.IsNotFound(err) {
 				found.add(r.file, body, err)
 			}
+			if name := byName[r.uri]; name != "" && (apierrors.IsForbidden(err) || apierrors.IsNotFound(err)) {
+				if object, err := c.get(ctx, r.uri+"/"+name); err == nil {
+					found.add(strings.TrimSuffix(r.file, ".json")+"/"+name+".json", object, nil)
+				}
+			}
 			if r.file == podsFile {
 				c.fromPods(ctx, &found, everything, body, err)
 			}
 		})
+	}
+	for _, k := range controllers {
+		if everything {
+			all.Go(func() { c.controllerLog(ctx, &found, k.namespace, k.selector, k.container) })
+		}
 	}
 	all.Go(func() { c.clusterAPIMachines(ctx, &found) })
 	all.Wait()
@@ -198,6 +224,20 @@ func (c *Cluster) log(ctx context.Context, found *files, pod string, previous bo
 	// The kubelet may have removed the previous container already.
 	if err == nil || !previous {
 		found.add("namespaces/openshift-etcd/pods/"+pod+"/etcd/etcd/logs/"+name, body, err)
+	}
+}
+
+func (c *Cluster) controllerLog(ctx context.Context, found *files, namespace, selector, container string) {
+	ctx, cancel := context.WithTimeout(ctx, logTimeout)
+	defer cancel()
+	pods, file := "namespaces/"+namespace+"/pods", "/"+container+"/"+container+"/logs/current.log"
+	var list corev1.PodList
+	if err := c.Get(ctx, "/api/v1/"+pods+"?labelSelector="+selector, &list); err != nil && !apierrors.IsNotFound(err) {
+		found.add(pods+"/unknown"+file, nil, err)
+	}
+	for _, pod := range list.Items {
+		body, err := c.fetch(ctx, "/api/v1/"+pods+"/"+pod.Name+"/log?timestamps=true&tailLines=2000&container="+container, cached)
+		found.add(pods+"/"+pod.Name+file, body, err)
 	}
 }
 

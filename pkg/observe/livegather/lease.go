@@ -20,6 +20,8 @@ const (
 type Getter func(ctx context.Context, path string, into any) error
 
 // OperatorAway says what shows that the operator does not run; it is empty if it does.
+//
+// Deprecated: use explain.Inspection.Away, which also judges the Lease's holder, and uses the cluster's clock.
 func OperatorAway(ctx context.Context, get Getter, now time.Time) (string, error) {
 	var lease coordinationv1.Lease
 	if err := get(ctx, leasePath, &lease); err != nil && !apierrors.IsNotFound(err) {

@@ -31,6 +31,8 @@ func (g *candidate) isGather() bool {
 	switch g.layout {
 	case insights:
 		return g.has("ClusterOperator", "Node")
+	case hosts:
+		return slices.ContainsFunc(g.files, func(f file) bool { return f.part != notRead })
 	case prow:
 		return g.has(logs) || g.has("ClusterOperator") && g.has("Node", "Pod")
 	}

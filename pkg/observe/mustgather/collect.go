@@ -42,6 +42,9 @@ type candidate struct {
 	// logs are by the name of the member.
 	logs      map[string]*memberLogs
 	latencies []diagnosis.Latency
+	remarks   []diagnosis.Remark
+	// hosts are by the directory of their sosreport.
+	hosts map[string]diagnosis.Host
 }
 
 type memberLogs struct {
@@ -54,6 +57,8 @@ type memberLogs struct {
 // collector takes the files of all gathers that a walk comes across.
 type collector struct {
 	candidates []*candidate
+	// root is the name of the directory that is walked, if that is itself a part of a gather.
+	root string
 	// times are those of the timestamp files, by directory.
 	times map[string][]time.Time
 	// skipped are the archives beside a gather, damaged those that could not be read to the end.
@@ -77,21 +82,32 @@ func (c *collector) candidate(at location, archive string) *candidate {
 			return g
 		}
 	}
-	g := &candidate{base: at.base, archive: archive, layout: at.layout, logs: map[string]*memberLogs{}}
+	g := &candidate{base: at.base, archive: archive, layout: at.layout, logs: map[string]*memberLogs{}, hosts: map[string]diagnosis.Host{}}
 	c.candidates = append(c.candidates, g)
 	return g
 }
 
+// rooted puts root before a path that needs it. A directory of that name may also hold whole gathers, or loose files.
+func (c *collector) rooted(name string) string {
+	if c.root == "" {
+		return name
+	}
+	if _, _, inside := splitBase(name); inside || c.root == "etcd_info" && partOf(places, c.root+"/"+name) == "" {
+		return name
+	}
+	return path.Join(c.root, name)
+}
+
 // Enter implements unpack.Visitor.
 func (c *collector) Enter(directory string) bool {
-	_, below, inside := splitBase(directory)
+	_, below, inside := splitBase(c.rooted(directory))
 	return !inside || len(partsIn(below)) > 0 || strings.HasPrefix(below, "etcd_info/") ||
 		slices.ContainsFunc(unreadPlaces, func(p place) bool { return p.isAtOrBelow(below) })
 }
 
 // Unlisted implements unpack.Visitor. A directory outside a gather, such as lost+found, is of no interest.
 func (c *collector) Unlisted(directory string, err error) {
-	base, below, inside := splitBase(directory)
+	base, below, inside := splitBase(c.rooted(directory))
 	if !inside {
 		return
 	}
@@ -109,7 +125,7 @@ func (c *collector) Take(from *unpack.File) (bool, error) {
 		c.times[path.Dir(from.Name)] = timesIn(string(text))
 		return true, nil
 	}
-	f := file{location: locate(from.Name)}
+	f := file{location: locate(c.rooted(from.Name))}
 	if f.part == "" {
 		// No archive is looked for among the objects of a gather.
 		return f.base != "", nil
@@ -127,7 +143,7 @@ func (c *collector) Take(from *unpack.File) (bool, error) {
 	}
 	switch f.part {
 	case notRead:
-	case logs, metrics:
+	case logs, metrics, controllerLogs:
 		f.err = c.stream(g, f.location, from)
 	default:
 		if f.text, f.err = c.read(from, maxFileBytes); f.err == nil {
@@ -168,10 +184,10 @@ func (c *collector) Other(from *unpack.File) error {
 	}
 	defer func() { _ = archive.Close() }()
 	if archive.Format() == "" {
-		if !beside && mayBeLog.MatchString(path.Base(from.Name)) {
-			return c.looseLog(from.Name, archive, hostRoot(from.Name) == "" && strings.Contains(from.Name, "etcd"))
+		if beside {
+			return nil
 		}
-		return nil
+		return c.looseFile(from.Name, archive, false)
 	}
 	if beside {
 		c.skipped = append(c.skipped, from.Name)
@@ -234,6 +250,9 @@ func (g *candidate) isFull(at location) bool {
 }
 
 func (g *candidate) readLog(at location, in io.Reader) error {
+	if at.part == controllerLogs {
+		return g.readRemarks(at.name, in)
+	}
 	if g.logs[at.member] == nil {
 		g.logs[at.member] = &memberLogs{directory: strings.TrimSuffix(path.Dir(at.name), "/rotated")}
 	}

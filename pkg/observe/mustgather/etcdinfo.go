@@ -1,6 +1,7 @@
 package mustgather
 
 import (
+	"cmp"
 	"errors"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -10,7 +11,7 @@ import (
 // etcd parses the files of etcd_info into o, and returns them as one reading.
 func (g *gathering) etcd(o *etcdctl.Output) observe.Etcd {
 	hasList := g.info(memberList, func(text []byte) (err error) {
-		if o.ClusterID, o.Members, err = etcdctl.MemberList(text); err != nil && g.layout == hosts {
+		if o.ClusterID, o.Members, err = etcdctl.MemberList(text); err != nil {
 			if o.Members = etcdctl.PlainMemberList(text); len(o.Members) > 0 {
 				return nil
 			}
@@ -21,6 +22,12 @@ func (g *gathering) etcd(o *etcdctl.Output) observe.Etcd {
 		o.Statuses, err = etcdctl.Status(text)
 		return err
 	})
+	// A table has no cluster ID, which must not look like that of another cluster.
+	for i := range o.Statuses {
+		if s := &o.Statuses[i]; hasList && s.MemberID != 0 {
+			o.ClusterID, s.ClusterID = cmp.Or(o.ClusterID, s.ClusterID), cmp.Or(s.ClusterID, o.ClusterID)
+		}
+	}
 	o.Whole.Health = g.info(endpointHealth, func(text []byte) (err error) {
 		o.Health, err = etcdctl.Health(text)
 		return err
@@ -31,7 +38,7 @@ func (g *gathering) etcd(o *etcdctl.Output) observe.Etcd {
 			return nil
 		}
 		var cluster uint64
-		if cluster, o.Alarms, err = etcdctl.Alarms(text); err == nil && hasList && cluster != 0 && cluster != o.ClusterID {
+		if cluster, o.Alarms, err = etcdctl.Alarms(text); err == nil && o.ClusterID != 0 && cluster != 0 && cluster != o.ClusterID {
 			err = errors.New("it is not the alarm list of this etcd cluster")
 		}
 		return err

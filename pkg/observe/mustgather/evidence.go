@@ -42,10 +42,11 @@ func (g *gathering) addEvidence(result *Gathered) {
 	e.FIPS = fipsMode(slices.Concat(decode[corev1.ConfigMap](g, "ConfigMap bootstrap"), result.ConfigMaps))
 	for _, c := range result.ConfigMaps {
 		if c.Name == observe.MembersConfigMap {
-			e.Links, e.LinksFrom, e.LinksStale = observe.LinksReportedIn(c.Data), "ConfigMap "+c.Name, result.OperatorGone
+			e.Links, e.LinksFrom = observe.LinksReportedIn(c.Data), "ConfigMap "+c.Name
 			result.Objects.Members = observe.Found(&c)
 		}
 	}
+	e.Remarks = g.allRemarks()
 	g.addLogs(e)
 	e.Terminations = terminations(result.Objects.Pods.Items, g.where("Pod"))
 	e.Unread = append(e.Unread, g.notRead()...)
@@ -68,6 +69,8 @@ func (g *gathering) addEvidence(result *Gathered) {
 			origin.Problem = "missing"
 		case part == "Pod" && g.layout == insights:
 			origin.Problem = "only those that are not healthy"
+		case hasObjects(part) && g.onlySome(part):
+			origin.Problem = "only those that were given"
 		case part == logs:
 			origin.Problem = withoutLogs(e, result.Objects.Pods.Items)
 		}
@@ -87,6 +90,9 @@ func (g *gathering) addEvidence(result *Gathered) {
 	case prow:
 		e.Notes = append(e.Notes, "This is Prow's gather-extra. It contains no etcdctl output: the job's must-gather has that.")
 	case hosts:
+		if slices.ContainsFunc(g.candidate.files, func(f file) bool { return hasObjects(f.part) }) {
+			break
+		}
 		e.HostFiles, e.OtherDistribution = true, !slices.ContainsFunc(g.candidate.files, func(f file) bool {
 			return strings.Contains(f.name, "openshift-etcd") || strings.Contains(f.name, "sos_commands/crio/")
 		})
@@ -111,7 +117,7 @@ func (g *gathering) addLogs(e *diagnosis.Evidence) {
 				name = key
 			}
 		}
-		log.Member, log.File = name, read.directory
+		log.Member, log.File, log.Host = name, read.directory, g.hosts[belowHost.ReplaceAllString(read.directory, "")]
 		e.Logs = append(e.Logs, log)
 		if n := read.Unparsed(); n >= 10 {
 			e.Unread = append(e.Unread, fmt.Sprintf("%d lines in the log of %s (not in a format of etcd)", n, name))
@@ -149,7 +155,7 @@ func (g *gathering) notRead() []string {
 	if slices.Sort(others); len(others) > 0 {
 		all = append(all, keyspace.Some(slices.Compact(others), 8)+" (found, but not read)")
 	}
-	for _, part := range []string{objectCounts, metrics, csrs} {
+	for _, part := range []string{objectCounts, metrics, csrs, pools, events, controllerLogs} {
 		if g.files[part] > 0 && g.problems[part] != "" {
 			all = append(all, part+" ("+g.problems[part]+")")
 		}

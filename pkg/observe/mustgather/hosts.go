@@ -1,19 +1,18 @@
 package mustgather
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"errors"
 	"io"
-	"os"
 	"path"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/internal/unpack"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 var (
@@ -61,14 +60,45 @@ var ofServer = []string{
 	"scheduled compaction", "apply request took too long",
 }
 
-// looseLog reads a file as etcd's log if its beginning looks like one. That is not asked of a file that is named for etcd.
-func (c *collector) looseLog(name string, from *unpack.Archive, named bool) error {
-	in := bufio.NewReaderSize(from.Text(maxLogBytes), 256<<10)
-	head, _ := in.Peek(in.Size()) // An error shows again below.
-	if !named && !slices.ContainsFunc(ofServer, func(text string) bool { return bytes.Contains(head, []byte(text)) }) &&
-		!journalTag.Match(head) {
-		return nil
+func looksLikeLog(head []byte) bool {
+	return slices.ContainsFunc(ofServer, func(text string) bool { return bytes.Contains(head, []byte(text)) }) || journalTag.Match(head)
+}
+
+var (
+	// hostFacts matches the files of a sosreport that have the host's date or the kubelet's log.
+	hostFacts = regexp.MustCompile(`sos_commands/.*/(date(_--utc)?|timedatectl|journalctl[^/]*)$|sosreport-[^/]*/date$`)
+	ofKubelet = regexp.MustCompile(` (?:kubelet|kubenswrapper|hyperkube)\[\d+\]: (.*)| systemd\[1\]: (.*[Kk]ubelet.*)`)
+	// withoutCause matches what systemd says after every failure.
+	withoutCause = regexp.MustCompile(`Main process exited|Failed with result|Failed to start Kubernetes`)
+	belowHost    = regexp.MustCompile(`(sos_commands/.*|var/log/.*|date)$`)
+)
+
+// readHost takes a host's date, and the last error of its kubelet.
+func (g *candidate) readHost(name string, in io.Reader) {
+	root := belowHost.ReplaceAllString(name, "")
+	host := g.hosts[root]
+	err := eachLine(in, func(line string) {
+		for _, layout := range []string{"Mon Jan _2 15:04:05 UTC 2006", "Mon Jan _2 03:04:05 PM UTC 2006", "Universal time: Mon 2006-01-02 15:04:05 UTC"} {
+			if at, err := time.Parse(layout, line); err == nil {
+				host.At = at
+			}
+		}
+		if !strings.Contains(line, "ube") {
+			return
+		}
+		if match := ofKubelet.FindStringSubmatch(line); match != nil && !withoutCause.MatchString(line) {
+			if text := complaintIn(match[1] + match[2]); text != "" {
+				host.Kubelet = diagnosis.Citation{File: name, Text: text}
+			}
+		}
+	})
+	if g.hosts[root] = host; err != nil {
+		g.files = append(g.files, file{location: location{base: ".", name: name, part: notRead, layout: hosts}})
 	}
+}
+
+// looseLog reads a file as etcd's log.
+func (c *collector) looseLog(name string, in io.Reader) error {
 	at := location{base: ".", name: name, part: logs, layout: hosts, member: looseMember(name)}
 	g := c.candidate(at, ".")
 	if g.isFull(at) {
@@ -97,19 +127,8 @@ func looseMember(name string) string {
 	if directory != "" && (strings.Trim(stem, "0123456789") == "" || stem == "logs" || stem == "etcd") {
 		return path.Clean(directory)
 	}
-	return directory + cmp.Or(stem, file)
-}
-
-// bareLog reads a file that is no archive as etcd's log, and reports whether it is one.
-func (c *collector) bareLog(walker *unpack.Walker, name string) bool {
-	// A pipe cannot be read again.
-	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
-		return false
+	if strings.Trim(stem, "0123456789") == "" || slices.Contains([]string{"etcd", "-", "stdin"}, stem) {
+		stem = "this host"
 	}
-	from, err := walker.File(name).Open()
-	if err != nil {
-		return false
-	}
-	defer func() { _ = from.Close() }()
-	return from.Format() == "" && c.looseLog(filepath.Base(name), from, true) == nil && c.candidates[0].isGather()
+	return directory + stem
 }

@@ -60,6 +60,12 @@ var places = []place{
 	{objectCounts, "etcd_info/object_count"},
 	{metrics, "etcd_info/metrics.openmetrics"},
 	{csrs, "cluster-scoped-resources/certificates.k8s.io/certificatesigningrequests"},
+	{pools, "cluster-scoped-resources/machineconfiguration.openshift.io/machineconfigpools"},
+	{events, "namespaces/openshift-etcd/core/events"},
+	{events, "namespaces/openshift-machine-api/core/events"},
+	{controllerLogs, "namespaces/openshift-machine-api/pods/*/machine-controller/*/logs"},
+	{controllerLogs, "namespaces/openshift-machine-config-operator/pods/*/machine-config-controller/*/logs"},
+	{controllerLogs, "namespaces/openshift-cluster-machine-approver/pods/*/machine-approver-controller/*/logs"},
 	{secrets, "namespaces/openshift-etcd/core/secrets"},
 	{alerts, "monitoring/prometheus/rules"},
 	{alerts, "monitoring/prometheus/alerts"},
@@ -70,7 +76,6 @@ var places = []place{
 
 // unreadPlaces have evidence that is only listed, each under a name.
 var unreadPlaces = []place{
-	{"the events of openshift-etcd", "namespaces/openshift-etcd/core/events.yaml"},
 	{"the logs of other containers in openshift-etcd", "namespaces/openshift-etcd/pods/*/*/*/logs/*.log"},
 	{"the operator's log", "namespaces/openshift-etcd-operator/pods/*/*/*/logs/*.log"},
 }
@@ -94,6 +99,7 @@ var insightsPlaces = []place{
 	{"Machine", "config/machines/openshift-machine-api"},
 	{"ControlPlaneMachineSet", "config/controlplanemachinesets/openshift-machine-api"},
 	{"Pod", "config/pod/openshift-etcd"},
+	{pools, "config/machineconfigpools"},
 	{alerts, "config/alerts"},
 	{logs, "config/pod/openshift-etcd/logs/etcd-*"},
 }
@@ -101,7 +107,7 @@ var insightsPlaces = []place{
 // prowFiles are the lists of all namespaces that Prow's gather-extra step writes, by the names of their files.
 var prowFiles = map[string]string{
 	"nodes": "Node", "pods": "Pod", "machines": "Machine", "clusteroperators": "ClusterOperator", "clusterversion": "ClusterVersion",
-	"infrastructures": "Infrastructure", "kubeapiserver": "KubeAPIServer", "csr": csrs,
+	"infrastructures": "Infrastructure", "kubeapiserver": "KubeAPIServer", "csr": csrs, "machineconfigpools": pools,
 }
 
 var prowLog = regexp.MustCompile(`^openshift-etcd_etcd-([^_]+)_etcd(_previous)?\.log`)
@@ -132,6 +138,9 @@ const (
 	objectCounts   = "object counts"
 	metrics        = "metrics"
 	csrs           = "CertificateSigningRequests"
+	pools          = "MachineConfigPools"
+	events         = "events"
+	controllerLogs = "logs of the Machine and drain controllers"
 	// notRead is any other file of etcd_info, one of unreadPlaces, or a log too many.
 	notRead = "not read"
 
@@ -144,7 +153,7 @@ const (
 // Deployments run, and only the removal of a healthy voter asks for them.
 func decisive(part string) bool {
 	return !slices.Contains([]string{otherBudgets, operatorPods, operatorLeases, secrets, alerts, logs, objectCounts, metrics, csrs,
-		apiServerPods, apiServerConfig}, part)
+		apiServerPods, apiServerConfig, pools, events, controllerLogs}, part)
 }
 
 func ofEtcdctl(part string) bool {
@@ -153,7 +162,7 @@ func ofEtcdctl(part string) bool {
 
 // hasObjects reports whether the files of a part hold Kubernetes objects.
 func hasObjects(part string) bool {
-	return !ofEtcdctl(part) && !slices.Contains([]string{alerts, logs, objectCounts, metrics, notRead}, part)
+	return !ofEtcdctl(part) && !slices.Contains([]string{alerts, logs, objectCounts, metrics, controllerLogs, notRead}, part)
 }
 
 // location says what a file is. Its part is empty if the file is not needed.
@@ -215,7 +224,7 @@ func partOf(layout []place, name string) string {
 		if p.part == metrics && p.place == strings.TrimSuffix(name, ".gz") {
 			return metrics
 		}
-		if p.part == logs && !isLog || p.part != logs && !isObject {
+		if ofLogs := p.part == logs || p.part == controllerLogs; ofLogs && !isLog || !ofLogs && !isObject {
 			continue
 		}
 		for _, at := range []string{strings.TrimSuffix(name, extension), path.Dir(name)} {
@@ -244,6 +253,10 @@ func splitBase(name string) (base, below string, ok bool) {
 	i := slices.IndexFunc(steps, func(s string) bool {
 		return s == "cluster-scoped-resources" || s == "namespaces" || s == "etcd_info"
 	})
+	// The directory of etcd's namespace may have been copied out of its gather.
+	if j := slices.Index(steps, "openshift-etcd"); i < 0 && j >= 0 && j+1 < len(steps) && slices.Contains([]string{"core", "pods", "policy"}, steps[j+1]) {
+		i, steps = j, slices.Insert(steps, j, "namespaces")
+	}
 	// An Insights archive has a few objects in conditional/namespaces.
 	if i < 0 || i > 0 && steps[i-1] == "conditional" {
 		return "", "", false

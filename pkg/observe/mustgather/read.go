@@ -10,6 +10,7 @@ import (
 	"maps"
 	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -45,7 +46,7 @@ type Gathered struct {
 	// ConfigMaps are those of openshift-etcd.
 	ConfigMaps []corev1.ConfigMap
 	// OperatorGone: the pods of openshift-etcd-operator were read, and none of the operator is Ready. The phase of one that
-	// crashes again and again is Running.
+	// crashes again and again is Running. Commands ask explain.Inspection instead, which also knows the Lease.
 	OperatorGone bool
 	// OperatorPods and OperatorLease show whether an operator runs. A must-gather may lack the Lease.
 	OperatorPods  observe.List[corev1.Pod]
@@ -93,8 +94,8 @@ type item struct {
 	text json.RawMessage
 }
 
-// Read reads a directory, an archive or one log of etcd. The error says that nothing can be read of it, or that it is something else. If
-// reading takes long and standard error is a terminal, a line there shows the progress.
+// Read reads a directory, an archive or a single file; "-" is standard input. The error says that nothing can be read of it, or
+// that it is something else. If reading takes long and standard error is a terminal, a line there shows the progress.
 func Read(name string) (*Gathered, error) {
 	c := newCollector()
 	walker := &unpack.Walker{Visitor: c}
@@ -104,11 +105,17 @@ func Read(name string) (*Gathered, error) {
 				walker.Files.Load(), walker.Bytes.Load()>>20, c.logBytes.Load()>>20)
 		})()
 	}
-	err := walker.Walk(name)
-	if err != nil && len(c.candidates) == 0 && c.bareLog(walker, name) {
-		err = nil
+	from := walker.File(name)
+	if info, err := os.Stat(name); name == "-" {
+		from = walker.Stream(os.Stdin)
+	} else if err != nil || info.IsDir() {
+		full, _ := filepath.Abs(name) // Without a working directory the walk fails.
+		if _, _, inside := splitBase(filepath.Base(full) + "/pods"); inside {
+			c.root = filepath.Base(full)
+		}
+		return c.result(name, walker.Walk(name))
 	}
-	return c.result(name, err)
+	return c.result(name, from.Walk(func(text *unpack.Archive) error { return c.looseFile(filepath.Base(name), text, true) }))
 }
 
 // ReadFS reads a tree that has the layout of a must-gather.
@@ -135,7 +142,7 @@ func FromAnswers(answers map[string]Answer, at time.Time) (*Gathered, error) {
 			continue
 		}
 		g := c.candidate(f.location, ".")
-		if f.err == nil && f.part == logs {
+		if f.err == nil && (f.part == logs || f.part == controllerLogs) {
 			f.err = g.readLog(f.location, bytes.NewReader(answers[name].Text))
 		} else if f.err == nil {
 			f.text = withoutBulk(f.part, answers[name].Text)
@@ -295,9 +302,12 @@ func decode[T any, P interface {
 // absent reports whether it is certain that no file of a part was gathered.
 func (g *gathering) absent(part string) bool { return g.files[part] == 0 && !g.broken[part] }
 
+// onlySome reports whether single objects were given, which says nothing of the others of their kind.
+func (g *gathering) onlySome(part string) bool { return g.layout == hosts && !g.listed[part] }
+
 // list is complete when there is a file of it, and every file could be read.
 func list[T any](g *gathering, part string, items []T) observe.List[T] {
-	if g.files[part] == 0 || g.broken[part] {
+	if g.files[part] == 0 || g.broken[part] || g.onlySome(part) {
 		return observe.List[T]{Items: items}
 	}
 	return observe.Listed(items)
@@ -411,7 +421,7 @@ func (g *gathering) unread(o *observe.Objects) map[string]string {
 func (g *gathering) where(part string) string {
 	var names []string
 	for _, f := range g.candidate.files {
-		if f.part == part && (part != "ClusterOperator" || g.layout == prow || strings.HasPrefix(path.Base(f.name), "etcd.")) {
+		if f.part == part && (part != "ClusterOperator" || g.layout == prow || g.layout == hosts || strings.HasPrefix(path.Base(f.name), "etcd.")) {
 			names = append(names, f.name)
 		}
 	}

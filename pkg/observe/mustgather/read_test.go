@@ -308,7 +308,7 @@ func TestWhatIsNoGatheringIsRefused(t *testing.T) {
 	for name, test := range map[string]struct{ path, want string }{
 		"nothing":         {filepath.Join(two, "x"), "no such file"},
 		"an empty folder": {t.TempDir(), mustgather.ErrNotGathering.Error()},
-		"a text":          {write("x", []byte("hello")), "it is no directory and no whole tar"},
+		"a text":          {write("x", []byte("hello")), "it is text with no line of etcd"},
 		"an archive that ends before its first file": {write("x.tar.gz", archive(t, files, true)[:20]), "it is no directory and no whole tar"},
 		"two must-gathers":                           {two, "it holds several must-gathers, such as monday/"},
 	} {

@@ -18,12 +18,12 @@ import (
 // only of the control plane.
 var (
 	bulk = map[string][]string{
-		"Node":    {"managedFields", "images", "allocatable", "capacity", "volumesAttached", "volumesInUse", "runtimeHandlers"},
-		"Machine": {"managedFields", "providerStatus"},
+		"Node":    {"managedFields", "images", "allocatable", "capacity", "volumesInUse", "runtimeHandlers"},
+		"Machine": {"managedFields"},
 	}
 	workerBulk = map[string][]string{
-		"Node":    {"annotations", "labels", "nodeInfo", "lastTransitionTime", "message", "reason"},
-		"Machine": {"annotations", "labels", "conditions", "providerSpec"},
+		"Node":    {"annotations", "labels", "nodeInfo", "lastTransitionTime", "message", "reason", "volumesAttached"},
+		"Machine": {"annotations", "labels", "conditions", "providerSpec", "providerStatus"},
 	}
 )
 

@@ -120,7 +120,7 @@ func TestARunningClusterIsJudged(t *testing.T) {
 		`{apiVersion: operator.openshift.io/v1, kind: Etcd, metadata: {name: cluster}, spec: {managementState: Managed}}`)
 	create("/api/v1/namespaces/openshift-etcd/pods",
 		`{metadata: {name: etcd-a, labels: {app: etcd}}, spec: {nodeName: gone, containers: [{name: etcd, image: x}, {name: etcdctl, image: x}]}}`)
-	admin.expect(t, "explain --exit-code", 5, "CANNOT TELL", "member list (failed)", "etcd logs (failed)", "A read failed: run etcdctl in etcd-a",
+	admin.expect(t, "explain --details --exit-code", 5, "CANNOT TELL", "member list (failed)", "etcd logs (failed)", "A read failed: run etcdctl in etcd-a",
 		"judged from the running cluster")
 	admin.expect(t, "preflight", 1, "STOP", "run etcdctl in etcd-a")
 	reader.expect(t, "explain --exit-code", 5, "CANNOT TELL", "Nodes (forbidden)", "certificates (forbidden)", "member list (forbidden)")
@@ -171,8 +171,8 @@ func TestARunningClusterIsJudged(t *testing.T) {
 		`{metadata: {name: r}, rules: [{apiGroups: [""], resources: [configmaps], resourceNames: [etcd-explanation], verbs: [get]}]}`)
 	create("/apis/rbac.authorization.k8s.io/v1/namespaces/openshift-etcd/rolebindings",
 		`{metadata: {name: r}, roleRef: {kind: Role, name: r}, subjects: [{kind: User, name: reader}]}`)
-	admin.expect(t, "explain", 0, "AT RISK: no operator runs", "judged from the running cluster", "it has no Lease")
-	reader.expect(t, "explain", 0, "as its operator sees it", "whether the operator runs is not known")
+	admin.expect(t, "explain --details", 0, "AT RISK: no operator runs", "judged from the running cluster", "it has no Lease")
+	reader.expect(t, "explain --details", 0, "as its operator sees it", "whether the operator runs is not known")
 
 	admin.stop()
 	admin.expect(t, "explain", 1, "the API server "+admin.URL+"/prefix does not answer", "loses quorum")

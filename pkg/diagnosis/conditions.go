@@ -1,0 +1,311 @@
+package diagnosis
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	configv1 "github.com/openshift/api/config/v1"
+	operatorv1 "github.com/openshift/api/operator/v1"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+)
+
+// ClusterOperatorCondition is the code of findings about conditions of ClusterOperator etcd.
+const ClusterOperatorCondition = "ClusterOperatorCondition"
+
+// condition is one of the etcd resource, or the part of one of ClusterOperator etcd that is from one controller.
+type condition struct {
+	source                        Source
+	kind, status, reason, message string
+	since                         time.Time
+	// nodes are those that the message names.
+	nodes []string
+}
+
+// expected says, by the end of a condition's type, which status it should have, and what another one means.
+var expected = []struct {
+	suffix, status string
+	severity       Severity
+}{
+	{"Available", "True", Critical}, {"Degraded", "False", Warning}, {"DatabaseFillsUp", "False", Warning},
+	{"Upgradeable", "True", Info}, {"Progressing", "False", Info}, {"BackupsCurrent", "True", Info}, {"BackupHistoryShort", "False", Info},
+	{"DiskSlow", "False", Warning}, {"JournalCurrent", "True", Info},
+}
+
+// severity is empty for a condition that is as it should be.
+func (k condition) severity() Severity {
+	if (k.kind == "EtcdOffsiteBackupsCurrent" || k.kind == "EtcdJournalCurrent" || k.kind == "EtcdDiskSlow") && k.status == "Unknown" {
+		// Off-site copies and the journal are optional, and sync times are unknown for minutes after each restart.
+		return ""
+	}
+	for _, e := range expected {
+		if strings.HasSuffix(k.kind, e.suffix) && k.status != e.status {
+			return e.severity
+		}
+	}
+	return ""
+}
+
+// aboutHealth reports whether a condition says nothing but which members are healthy. The ClusterOperator's reason
+// joins those of the etcd resource with "::".
+func (k condition) aboutHealth() bool {
+	return strings.HasPrefix(k.kind, "EtcdMembers") || strings.HasPrefix(k.reason, "EtcdMembers_") && !strings.Contains(k.reason, "::")
+}
+
+// subject is the controller that a condition of the ClusterOperator is from, if there is one alone, or else its type.
+func (k condition) subject() string {
+	if name, _, joined := strings.Cut(k.reason, "_"); joined && k.source == SourceClusterOperator && !strings.Contains(k.reason, "::") {
+		return name
+	}
+	return k.kind
+}
+
+// distance orders conditions from causes to those of controllers that fail whenever another does.
+func (k condition) distance() int {
+	if strings.Contains(k.message, "not fault tolerant") || strings.Contains(k.message, "unhealthy members found") {
+		return math.MaxInt
+	}
+	order := []string{
+		"NodeController", "any other", "StaticPods", "EtcdMembers", "EtcdMembersController", "RevisionController", "InstallerController",
+		"GuardController", "DefragController",
+	}
+	if i := slices.Index(order, strings.TrimSuffix(k.kind, "Degraded")); i >= 0 {
+		return i
+	}
+	return 1
+}
+
+// followsRestart reports whether a condition says no more than that a node or its member is away.
+func (k condition) followsRestart() bool {
+	names := []string{k.kind}
+	if k.source == SourceClusterOperator {
+		names = strings.Split(k.reason, "::")
+	}
+	return !slices.ContainsFunc(names, func(name string) bool {
+		name, _, _ = strings.Cut(strings.TrimSuffix(name, "Degraded"), "_")
+		return !among("NodeController EtcdMembers StaticPods GuardController EtcdEndpoints ClusterMemberController DefragController", name)
+	})
+}
+
+// restarting reports whether a voter is away for planned work, and no other fails.
+func (c *cluster) restarting() bool {
+	away := c.voters(fails)
+	return len(away) == 1 && c.plannedWork(away[0].node) != ""
+}
+
+// availability quotes what the ClusterOperator says of the members; it is empty if that is nothing.
+func (c *cluster) availability() string {
+	if c.ClusterOperator != nil && !c.OperatorAway {
+		for _, k := range c.ClusterOperator.Status.Conditions {
+			if k.Type == "Available" && k.Message != "" {
+				return "ClusterOperator etcd last said " + quote(k.Message)
+			}
+		}
+	}
+	return ""
+}
+
+// reportedCount says how many members the operator has found available; it is empty if that is not known.
+func (c *cluster) reportedCount() string {
+	said := c.availability()
+	for _, k := range c.conditions {
+		said += " " + k.message
+	}
+	if count := availableCount.FindString(said); count != "" && !c.OperatorAway {
+		return "the operator last reported that " + count
+	}
+	return ""
+}
+
+var (
+	availableCount = regexp.MustCompile(`(\d+ of )?\d+ members are available`)
+	// ofController matches what library-go puts before each line that it copies to a ClusterOperator.
+	ofController = regexp.MustCompile(`(?:^|\s)([A-Z]\w*(?:Degraded|Available|Progressing|Upgradeable)):\s`)
+	// onlyOurs matches the conditions that the stock operator neither updates nor removes.
+	onlyOurs = regexp.MustCompile(`^Etcd(Backup|Database|Disk|Former|Hold|Journal|Offsite|PeerLinks|Restore|EndpointsController)|` +
+		`^(Comparison|Explanation|Leader|OffsiteBackup|OperatorDeployment)Controller|ControllerProgressing$`)
+	// filler matches what the stock operator says before a node's reason, and of the members that are healthy.
+	filler    = regexp.MustCompile(`The master nodes not ready: | since [\d :-]+ \+0000 UTC|\{Member:[^{}]*Healthy:true[^{}]*\} ?`)
+	namesNode = regexp.MustCompile(`(?:\bnodes? "|\bnode/|\b(?:on|for) node:? "?)([a-z0-9][a-z0-9.-]*[a-z0-9])|, ([a-z0-9.-]+) is unhealthy`)
+	noClient  = regexp.MustCompile(`cached client|etcd client|create client|:2379|(?i:member).*(deadline exceeded|timeout|timed out)`)
+)
+
+// readConditions returns those that report a problem. What the ClusterOperator copies from the etcd resource counts once.
+func (c *cluster) readConditions() (all []condition) {
+	var leftOver []string
+	add := func(k condition) {
+		switch same := facts.Find(all, func(o condition) bool { return o.kind == k.kind }); {
+		case k.severity() == "":
+		case c.HandedBack && onlyOurs.MatchString(k.kind):
+			leftOver = append(leftOver, k.kind)
+		case same == nil:
+			all = append(all, k)
+		case same.source == k.source:
+			same.message += "\n" + k.message
+		}
+	}
+	for _, k := range cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status.Conditions {
+		add(condition{SourceEtcd, k.Type, string(k.Status), k.Reason, k.Message, k.LastTransitionTime.Time, nil})
+	}
+	for _, k := range cmp.Or(c.ClusterOperator, &configv1.ClusterOperator{}).Status.Conditions {
+		whole := condition{SourceClusterOperator, string(k.Type), string(k.Status), k.Reason, k.Message, k.LastTransitionTime.Time, nil}
+		messages := ofController.Split(k.Message, -1)
+		if whole.message = messages[0]; len(messages) == 1 || whole.message != "" {
+			add(whole)
+		}
+		for i, match := range ofController.FindAllStringSubmatch(k.Message, -1) {
+			part, controller := whole, strings.TrimSuffix(match[1], whole.kind)
+			own := facts.First(strings.Split(k.Reason, "::"), func(r string) bool { return strings.HasPrefix(r, controller+"_") })
+			if part.kind, part.reason, part.message = match[1], cmp.Or(own, controller), messages[i+1]; whole.severity() != "" {
+				add(part)
+			}
+		}
+	}
+	for i := range all {
+		all[i].message = filler.ReplaceAllString(all[i].message, "")
+		all[i].nodes = c.nodesIn(all[i].message)
+	}
+	if len(leftOver) > 0 {
+		c.Notes = append(slices.Clone(c.Notes), "Ignored, because a rollback left them behind: "+and(distinct(leftOver))+
+			". One that is Degraded still blocks upgrades; docs/install.md says how to remove them.")
+	}
+	slices.SortStableFunc(all, func(a, b condition) int { return cmp.Compare(a.distance(), b.distance()) })
+	return all
+}
+
+// nodesIn returns the nodes that a message names, also by address or in the name of a pod.
+func (c *cluster) nodesIn(message string) (nodes []string) {
+	for _, match := range namesNode.FindAllStringSubmatch(message, -1) {
+		// A plain word is more likely prose than a name.
+		if name := match[1] + match[2]; strings.ContainsAny(match[0], `",-.0123456789`) {
+			nodes = append(nodes, name)
+		}
+	}
+	for _, n := range c.Nodes {
+		if mentions(message, append(addresses(&n), n.Name)...) {
+			nodes = append(nodes, n.Name)
+		}
+	}
+	for _, s := range cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status.NodeStatuses {
+		if mentions(message, s.NodeName) {
+			nodes = append(nodes, s.NodeName)
+		}
+	}
+	return distinct(nodes)
+}
+
+// mentions reports whether a text has one of the names as a word, or as the end of a hyphenated one.
+func mentions(text string, names ...string) bool {
+	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(" \t\n\"'\\/:;,=_()[]{}", r) }) {
+		if slices.ContainsFunc(names, func(name string) bool {
+			return name != "" && strings.HasSuffix("-"+strings.TrimRight(word, "."), "-"+name)
+		}) {
+			return true
+		}
+	}
+	return false
+}
+
+// compare words a condition, with what the facts say to it.
+func (c *cluster) compare(k condition, f *Finding) {
+	f.Message = words(" for ", k.kind, and(k.nodes))
+	if len(k.nodes) > 2 {
+		f.Message = fmt.Sprintf("%s for %d nodes", k.kind, len(k.nodes))
+	}
+	if k.status != "True" || k.kind == "Degraded" {
+		f.Message = fmt.Sprintf("%s reports %s=%s", k.source, k.kind, k.status)
+	}
+	allAnswer := c.listed && len(c.voters(fails, notAsked)) == 0
+	switch gone := facts.First(k.nodes, c.removed); {
+	case gone != "":
+		f.Message = k.kind + " is about " + gone + ", which no longer exists"
+		f.Remedy = "change no member. Look for what is left of that node in `oc get etcd cluster -o yaml` and " +
+			"`oc get pods,secrets -n openshift-etcd`, and " + readOperatorLog
+	case allAnswer && len(c.voters()) == len(c.members) && k.kind != "StaticPodsDegraded" && noClient.MatchString(k.message):
+		f.Message = "the operator cannot reach etcd, although all members answer"
+		f.Remedy = "change no member. Check the pod network, NetworkPolicies and firewalls from openshift-etcd-operator to TCP port 2379 " +
+			"of the control-plane nodes, and the operator's client certificate; " + readOperatorLog
+	case allAnswer && k.kind == "EtcdMembersDegraded":
+		f.Message += ", although all voters answer now"
+	}
+	f.Message += ": " + quote(cmp.Or(k.message, k.reason))
+}
+
+// outdatesOperator reports whether what this operator says may be from before a fault. It cannot write without quorum,
+// so a message may advise a deletion that was safe before and is fatal now.
+func (c *cluster) outdatesOperator() bool {
+	return !c.Stock && (c.lostQuorum() || len(splitBrain(c))+len(revisionsDiffer(c)) > 0)
+}
+
+func conditions(c *cluster) []Finding {
+	var found []Finding
+	outdated := c.outdatesOperator()
+	var messages []string
+	for _, k := range c.conditions {
+		// The links themselves were judged, and either have a finding or are contradicted.
+		if outdated && k.severity() == Info || k.kind == linksDegraded && len(c.Links) > 0 && c.listed {
+			continue
+		}
+		if c.OperatorAway && k.aboutHealth() && c.listed && len(c.voters(notAsked)) == 0 {
+			// The members' own answers are newer.
+			continue
+		}
+		f := Finding{
+			Code: "EtcdCondition", Subject: k.subject(), Severity: k.severity(), Members: k.nodes,
+			Message:  fmt.Sprintf("%s reports %s=%s", k.source, k.kind, k.status),
+			Evidence: []Citation{c.cite(k.source, "%s", words(": ", k.kind+"="+k.status+since(k.since), k.reason, strings.ReplaceAll(k.message, "\n", "; ")))},
+			Remedy:   "act on the message above; for details, " + readOperatorLog,
+		}
+		if k.message+k.reason != "" && f.Severity != Info && !outdated {
+			c.compare(k, &f)
+		}
+		if f.topic() == slowDisk {
+			f.Remedy = checkDisk
+		}
+		switch {
+		case k.kind == "EtcdMembersAvailable" && k.status == "False" && len(c.voters(answers, fails)) == 0 && !c.OperatorAway:
+			f.Code, f.Severity, f.Message = QuorumLost, Outage, "quorum is probably lost: "+f.Message
+			f.Remedy = keepMembers + ". Check `etcdctl endpoint status --cluster` on each control-plane host"
+		case k.source == SourceClusterOperator:
+			f.Code = ClusterOperatorCondition
+		case strings.HasSuffix(k.kind, "Degraded") && transient(k.kind) && !k.since.IsZero() && c.changing() && c.within(degradedInertia+c.Took, k.since):
+			f.Severity = Info
+		}
+		if f.Severity == Warning && c.restarting() && k.followsRestart() && c.within(restartTimeout+c.Took, k.since) {
+			f.Severity = Info
+		}
+		if f.Severity == Info {
+			f.Remedy = "if it lasts, " + f.Remedy
+		}
+		if c.OperatorAway {
+			f.Message = fmt.Sprintf("%s had %s=%s in the operator's last report, which may be out of date", k.source, k.kind, k.status)
+			f.Remedy = "follow no advice in this message until an operator runs and confirms it"
+		}
+		if outdated {
+			f.Remedy = "resolve the findings above first, and follow no advice in this message: it may be older than they are"
+		}
+		// Controllers put their own words before an error that they share.
+		i := slices.IndexFunc(messages, func(other string) bool {
+			return other != "" && k.message != "" && (strings.HasSuffix(other, k.message) || strings.HasSuffix(k.message, other) ||
+				len(lastClause(other)) > 20 && lastClause(other) == lastClause(k.message))
+		})
+		if i >= 0 && found[i].Severity == f.Severity && slices.Equal(found[i].Members, f.Members) {
+			found[i].Evidence = append(found[i].Evidence, f.Evidence...)
+		} else {
+			found, messages = append(found, f), append(messages, k.message)
+		}
+	}
+	return found
+}
+
+func lastClause(message string) string { return message[strings.LastIndex(message, ": ")+1:] }
+
+// transient reports whether a planned restart or a joining member can make a condition Degraded for a moment.
+func transient(kind string) bool {
+	return !strings.HasPrefix(kind, "Comparison") && !strings.Contains(kind, "Backup") && kind != linksDegraded
+}

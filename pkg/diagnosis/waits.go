@@ -1,0 +1,372 @@
+package diagnosis
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	configv1 "github.com/openshift/api/config/v1"
+	operatorv1 "github.com/openshift/api/operator/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+)
+
+const (
+	// machineConfig begins the annotations in which the machine config daemon reports on its Node.
+	machineConfig = "machineconfiguration.openshift.io/"
+	// upgradeTimeout is how long an upgrade of the control plane may take. Any other operation has restartTimeout.
+	upgradeTimeout = 3 * time.Hour
+	upgradeLink    = "upgrade unfinished"
+	// onlySymptoms are the findings that a chain passes on its way to a cause.
+	onlySymptoms = "MemberDown NodeNotReady LearnerStuck TooFewMembers TooManyControlPlaneNodes CrashLoop Restarted " +
+		"EtcdCondition ClusterOperatorCondition"
+)
+
+func downLink(node string) string { return "member " + node + " is down" }
+
+// endsAt returns the last link of a chain, with the first of the quotes that has a text.
+func endsAt(link, remedy string, quotes ...Citation) *Wait {
+	said := facts.First(quotes, func(q Citation) bool { return q.Text != "" })
+	said.Text = shorten(strings.Join(strings.Fields(said.Text), " "), maxQuote)
+	return &Wait{Chain: []string{link}, Remedy: remedy, Quote: said}
+}
+
+// behind puts a link before a chain, if there is one.
+func (w *Wait) behind(link string) *Wait {
+	if w != nil {
+		w.Chain = slices.Insert(w.Chain, 0, link)
+	}
+	return w
+}
+
+func age(d time.Duration) string {
+	switch {
+	case d < time.Minute:
+		return "<1m"
+	case d < time.Hour:
+		return fmt.Sprintf("%dm", d/time.Minute)
+	case d < 48*time.Hour:
+		return fmt.Sprintf("%dh", d/time.Hour)
+	}
+	return fmt.Sprintf("%dd", d/time.Hour/24)
+}
+
+// waits follows each operation that has not finished. Of chains with the same end, it keeps the first.
+func (c *cluster) waits() (all []Wait) {
+	add := func(w *Wait, since time.Time, timeout time.Duration) {
+		if w == nil {
+			return
+		}
+		if w.Since, w.Overdue = since.UTC(), w.Overdue || timeout == 0 || !c.within(timeout, since); !since.IsZero() && !c.At.IsZero() {
+			w.Age = age(c.At.Sub(since))
+		}
+		if same := facts.Find(all, func(o Wait) bool {
+			return o.Chain[len(o.Chain)-1] == w.Chain[len(w.Chain)-1] && o.Quote == w.Quote && o.node == w.node && o.Remedy == w.Remedy
+		}); same == nil || w.Overdue && !same.Overdue {
+			all = append(all, *w)
+		}
+	}
+	for _, m := range c.known.SortedMachines {
+		if m.Deleting {
+			w := c.followDeletion(m)
+			if (m.Hook == facts.HookMissing || m.ExcludedFromDrain) && c.hostsVoter(string(m.NodeRef)) && !c.fails(string(m.NodeRef)) {
+				w.Remedy = "do not speed this up: the Machine still hosts a voter, and no hook protects it. Back up etcd, and add a replacement"
+			}
+			add(w.behind("Machine "+string(m.Name)+" Deleting"), m.DeletionTimestamp, restartTimeout)
+		}
+	}
+	for i, n := range c.Nodes {
+		if _, deleting := c.machineOf(n.Name); !deleting {
+			cordon := facts.First(n.Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeUnschedulable })
+			add(c.followUpdate(&c.Nodes[i]), ptr.Deref(cordon.TimeAdded, metav1.Time{}).Time, restartTimeout)
+		}
+	}
+	for _, m := range c.voters(fails) {
+		if c.plannedWork(m.node) == "" {
+			add(c.followHost(m.node).behind(downLink(m.name)), c.awaySince(m.node), 0)
+		}
+	}
+	for _, m := range c.known.SortedMachines {
+		followed := slices.ContainsFunc(all, func(w Wait) bool { return mentions(w.String(), string(m.Name)) })
+		if !followed && !m.Deleting && m.NodeRef == "" && !c.machineVotes(m) && !c.known.MachineAPI.Fails() {
+			add(c.followNewMachine(m, "Machine"), c.Machines[string(m.Name)].CreationTimestamp.Time, restartTimeout)
+		}
+	}
+	for _, n := range c.Nodes {
+		// With enough voters, a node may stay a spare.
+		wanted := len(c.voters()) < c.desired() || c.OperatorWaits[Change{Join, n.Name}] != "" || c.notReady(n.Name) != nil
+		if c.listed && wanted && !c.hostsVoter(n.Name) && !c.replaced(n.Name) && !c.Restoring {
+			add(c.followJoin(n.Name), c.learnsSince(cmp.Or(c.memberOn(n.Name), &member{node: n.Name})), restartTimeout)
+		}
+	}
+	add(c.followRollout(), facts.First(c.conditions, func(k condition) bool { return k.kind == "NodeInstallerProgressing" }).since, restartTimeout)
+	add(c.followUpgrade(), c.versionCondition("Progressing").LastTransitionTime.Time, upgradeTimeout)
+	// A chain that reaches a cause says more than one that does not.
+	order := func(w Wait) int {
+		return slices.Index([]bool{w.Overdue && (len(w.Chain) > 1 || w.Quote.Text != ""), w.Overdue, true}, true)
+	}
+	slices.SortStableFunc(all, func(a, b Wait) int { return order(a) - order(b) })
+	return all
+}
+
+// remark returns the newest event or condition of an object since a time, or else the newest logged line that names it.
+func (c *cluster) remark(kind, name string, since time.Time) Citation {
+	r := cmp.Or(
+		facts.First(c.Remarks, func(r Remark) bool { return r.Object == kind+" "+name && (r.At.IsZero() || !r.At.Before(since)) }),
+		facts.First(c.Remarks, func(r Remark) bool {
+			return r.Object == "" && among("Machine Node CSR", kind) && !r.At.Before(since) && c.current(r.At) && mentions(r.Text, name)
+		}))
+	return Citation{r.File, r.Text}
+}
+
+// followUpdate follows the drain and the update of a node; nil if there is neither.
+func (c *cluster) followUpdate(n *corev1.Node) *Wait {
+	daemon := func(key string) string { return n.Annotations[machineConfig+key] }
+	said, link := c.cite(SourceNodes, "%s", daemon("reason")), "node "+n.Name+" updating"
+	failed := among("Degraded Unreconcilable", daemon("state"))
+	w := endsAt(link, "leave the node to the machine config operator. Fix what its daemon there reports: "+
+		"`oc logs -n openshift-machine-config-operator -l k8s-app=machine-config-daemon -c machine-config-daemon --prefix`", said)
+	switch drains := strings.HasPrefix(daemon("desiredDrain"), "drain") && daemon("desiredDrain") != daemon("lastAppliedDrain"); {
+	case !observe.IsUpdating(n) && !n.Spec.Unschedulable:
+		return nil
+	case !observe.IsUpdating(n):
+		link = "node " + n.Name + " cordoned"
+		return cmp.Or(cmp.Or(c.followHost(n.Name), c.followGuard(n.Name)).behind(link),
+			endsAt(link, "finish the work for which it was cordoned: upgrades and the drains of Machines wait for that"))
+	case drains || strings.Contains(said.Text, "drain"):
+		// Most lines about evictions do not name their node, so they count only while no other one is drained.
+		alone := facts.Count(slices.Concat(c.Nodes, c.OtherNodes), func(o corev1.Node) bool { return o.Spec.Unschedulable }) <= 1
+		line := facts.First(c.Remarks, func(r Remark) bool {
+			return r.Object == "" && c.current(r.At) && evictedPod.MatchString(r.Text) && (alone || mentions(r.Text, n.Name))
+		})
+		w = c.followDrain(n.Name, cmp.Or(Citation{line.File, line.Text}, said)).behind(link)
+	case said.Text == "" || c.notReady(n.Name) != nil:
+		w = cmp.Or(c.followHost(n.Name).behind(link), w)
+	}
+	w.Overdue, w.node = failed, cmp.Or(w.node, n.Name)
+	return w
+}
+
+var evictedPod = regexp.MustCompile(`(?:evicting|waiting for) pods?[ /]\\?"([^"\\]+)\\?"(?: (?:-n|in namespace) \\?"([^"\\]+)\\?")?[: ]*([^,\]]*)`)
+
+// followDrain follows a drain to the pod that its error names.
+func (c *cluster) followDrain(node string, said Citation) *Wait {
+	pod := evictedPod.FindStringSubmatch(said.Text)
+	if pod == nil {
+		return cmp.Or(c.followGuard(node), endsAt("its drain is unfinished",
+			"let the drain go on, and see which pods are left: `oc get pods -A --field-selector spec.nodeName="+argument(node)+"`", said))
+	}
+	if w := c.followGuard(node); w != nil && strings.HasPrefix(pod[1], "etcd-") && strings.Contains(pod[1], "guard") {
+		return w
+	}
+	return endsAt("drain waits for pod "+words("/", pod[2], pod[1]), "let the drain go on. Find out why that pod does not terminate, "+
+		"or why its PodDisruptionBudget allows no eviction: `oc get pdb -A`", Citation{said.File, pod[3]})
+}
+
+// followGuard says why etcd's budget keeps the guard on a node; nil if it does not.
+func (c *cluster) followGuard(node string) *Wait {
+	const link = "etcd's guard budget blocks the drain"
+	guards, budget := c.known.SortedGuards, c.known.Budget
+	if !budget.Present.Holds() || budget.DisruptionsAllowed > 0 || !slices.ContainsFunc(guards, func(g *facts.Guard) bool { return string(g.Node) == node }) {
+		return nil
+	}
+	w := cmp.Or(c.followDownVoter(node), c.followOperator(Drain, ""))
+	if g := facts.First(guards, func(g *facts.Guard) bool { return !g.Ready }); g != nil && w == nil {
+		other := string(g.Node)
+		w = endsAt("the guard on "+other+" is not ready", "leave the budget alone, and see `oc describe pods -n openshift-etcd -l app=guard`",
+			c.podSays(new(facts.First(c.Pods, func(p corev1.Pod) bool { return observe.IsGuard(&p) && observe.GuardNode(&p) == g.Node }))))
+		if c.replaced(other) {
+			w = endsAt("the guard on "+other+" has outlived its member", "that guard protects nothing any more: delete its pod, and no other; "+
+				"see `oc get pods -n openshift-etcd -l app=guard -o wide`")
+		}
+	}
+	return cmp.Or(w.behind(link), endsAt(link, "leave the budget alone, and look for a node without a guard: `oc get pdb,pods -n openshift-etcd -o wide`"))
+}
+
+// followDownVoter follows a voter that is down, besides that of one node; nil if there is none.
+func (c *cluster) followDownVoter(besides string) *Wait {
+	m := facts.First(c.voters(fails), func(m *member) bool { return m.node != besides })
+	if m == nil {
+		return nil
+	}
+	w := cmp.Or(c.followHost(m.node).behind(downLink(m.name)), endsAt(downLink(m.name), c.logsOf(m.node, "etcd"), c.whyDown(m)...))
+	w.node = m.node
+	return w
+}
+
+// followHost says what keeps etcd from running on a node; nil if nothing is known to.
+func (c *cluster) followHost(node string) (w *Wait) {
+	cause := facts.Find(c.findings, func(f Finding) bool {
+		return f.Severity != Info && f.CausedBy == "" && slices.Contains(f.Members, node) && !among(onlySymptoms, f.Code) &&
+			(among(explains[f.topic()], "LearnerStuck") && c.notReady(node) == nil || f.Code == "KubeletCertificates" ||
+				c.exitOf(node) != nil && c.exitOf(node).code() == f.Code)
+	})
+	machine, _ := c.machineOf(node)
+	switch ready, pod := c.notReady(node), c.podOn(node); {
+	case cause != nil && !c.works(node):
+		w = endsAt(cause.Message, "follow the finding "+cause.Code)
+	case ready != nil:
+		w = endsAt("its Node is NotReady", c.fill("check that the host runs, and read the kubelet's log: `{host} journalctl -u kubelet -n 200`", node),
+			Citation{"Machine " + machine, ptr.Deref(c.Machines[machine].Status.ErrorMessage, "")}, c.cite(SourceNodes, "%s", ready.Message))
+		if state := c.Machines[machine].Annotations["machine.openshift.io/instance-state"]; among("stopped terminated deallocated poweredoff shutoff", strings.ToLower(state)) {
+			w.Chain[0] = "its instance is " + state
+		}
+	case !c.works(node) && c.podSays(pod).Text != "":
+		w = endsAt("its etcd pod is not ready", "see `oc describe pod -n openshift-etcd "+argument(pod.Name)+"`", c.podSays(pod))
+	default:
+		return nil
+	}
+	w.node = node
+	return w
+}
+
+// podSays returns a pod's own words on why it does not run.
+func (c *cluster) podSays(pod *corev1.Pod) Citation {
+	said := pod.Status.Message
+	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		if ended, _ := lastExit(&s); ended.ExitCode != 0 && s.State.Running == nil {
+			said = cmp.Or(said, lastLine(ended), fatalLine(ended.Message))
+		}
+		if s.State.Waiting != nil {
+			said = cmp.Or(said, s.State.Waiting.Message)
+		}
+	}
+	if said == "" {
+		return c.remark("Pod", pod.Name, c.At.Add(-recent-c.Took))
+	}
+	return c.cite(SourcePods, "%s", said)
+}
+
+var klogFatal = regexp.MustCompile(`\bF\d{4} [\d:.]+ +\d+ \S+\] (.*)`)
+
+// fatalLine returns why an installer has exited, from the end of its log; empty if that does not say.
+func fatalLine(log string) string {
+	if match := klogFatal.FindStringSubmatch(log); match != nil {
+		return match[1]
+	}
+	return ""
+}
+
+// followOperator says why the operator does not make a change; nil if it does not say.
+func (c *cluster) followOperator(change, node string) *Wait {
+	said := cmp.Or(c.OperatorWaits[Change{change, node}], c.OperatorWaits[Change{change, ""}])
+	switch {
+	case c.OperatorAway:
+		return endsAt("it needs the operator", "get the operator running first")
+	case c.Etcd != nil && among("Unmanaged Removed", string(c.Etcd.Spec.ManagementState)):
+		return endsAt("the operator is "+string(c.Etcd.Spec.ManagementState), "set spec.managementState of the etcd resource to Managed")
+	case c.outdatesOperator():
+		return nil
+	case said != "":
+		return endsAt("the operator", "see the operator's own advice, in full with `oc etcd explain --details`", Citation{"ConfigMap etcd-explanation", said})
+	case change == Drain:
+		return nil
+	}
+	for _, f := range c.findings {
+		if f.Severity != Info && strings.HasSuffix(f.Code, "Condition") && (node == "" || len(f.Members) == 0 || slices.Contains(f.Members, node)) {
+			return endsAt(f.Message, "follow the finding "+f.Code)
+		}
+	}
+	return nil
+}
+
+// followJoin follows a node that has no voter yet.
+func (c *cluster) followJoin(node string) *Wait {
+	link := "node " + node + " has no member"
+	if c.memberOn(node) != nil {
+		link = "learner " + node + " has no vote"
+	}
+	host := c.followHost(node)
+	if c.OperatorWaits[Change{Join, node}] != "" && c.notReady(node) == nil && c.etcdOn(node).State.Running != nil {
+		// The probes of a learner fail while it receives its snapshot. The operator knows how far that is.
+		host = nil
+	}
+	w := cmp.Or(cmp.Or(host, c.followInstaller(node), c.followDownVoter(node), c.followOperator(Join, node)).behind(link), endsAt(link, readOperatorLog))
+	w.node = cmp.Or(w.node, node)
+	return w
+}
+
+// followInstaller quotes why the latest revision is not installed on a node; nil if nothing says so.
+func (c *cluster) followInstaller(node string) *Wait {
+	s := facts.First(cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status.NodeStatuses, func(s operatorv1.NodeStatus) bool { return s.NodeName == node })
+	newest, failure := &corev1.Pod{}, ""
+	for i, pod := range c.Pods {
+		if pod.Spec.NodeName == node && strings.HasPrefix(pod.Name, fmt.Sprintf("installer-%d-", s.TargetRevision)) &&
+			!pod.CreationTimestamp.Before(&newest.CreationTimestamp) {
+			newest = &c.Pods[i]
+		}
+	}
+	if s.LastFailedRevision > s.CurrentRevision && s.LastFailedRevision >= s.TargetRevision {
+		failure = strings.Join(s.LastFailedRevisionErrors, "\n")
+	}
+	w := endsAt("its installer", "fix what the installer pod reports, which is then retried: `oc describe pods -n openshift-etcd -l app=installer`",
+		c.podSays(newest), Citation{c.cite(SourceEtcd, "").File, cmp.Or(fatalLine(failure), failure)})
+	if w.Quote.Text == "" || newest.Status.Phase == corev1.PodSucceeded {
+		return nil
+	}
+	w.node, w.Overdue = node, failure != ""
+	return w
+}
+
+// followRollout follows the latest revision to the node that takes it next; nil if all have it.
+func (c *cluster) followRollout() *Wait {
+	status := cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status
+	s := cmp.Or(
+		facts.Find(status.NodeStatuses, func(s operatorv1.NodeStatus) bool {
+			return max(s.TargetRevision, s.LastFailedRevision) > s.CurrentRevision
+		}),
+		facts.Find(status.NodeStatuses, func(s operatorv1.NodeStatus) bool { return s.CurrentRevision < status.LatestAvailableRevision }))
+	if s == nil || c.Restoring || s.CurrentRevision == 0 && c.joins(s.NodeName) && c.followInstaller(s.NodeName) == nil && !c.removed(s.NodeName) {
+		return nil
+	}
+	node := s.NodeName
+	link := fmt.Sprintf("revision %d pending on %s", max(s.TargetRevision, status.LatestAvailableRevision), node)
+	if c.removed(node) {
+		return endsAt("that Node no longer exists", readOperatorLog).behind(link)
+	}
+	return cmp.Or(cmp.Or(c.followHost(node), c.followInstaller(node), c.followDownVoter(node), c.followOperator(Install, node)).behind(link),
+		endsAt(link, readOperatorLog))
+}
+
+// versionCondition returns a condition of the ClusterVersion if it is True.
+func (c *cluster) versionCondition(kind configv1.ClusterStatusConditionType) configv1.ClusterOperatorStatusCondition {
+	return facts.First(cmp.Or(c.ClusterVersion, &configv1.ClusterVersion{}).Status.Conditions, func(k configv1.ClusterOperatorStatusCondition) bool {
+		return k.Type == kind && k.Status == configv1.ConditionTrue
+	})
+}
+
+// followUpgrade follows an upgrade to the ClusterOperator that it names; nil if there is no upgrade.
+func (c *cluster) followUpgrade() *Wait {
+	if !c.Upgrading {
+		return nil
+	}
+	const remedy = "let the upgrade go on, and fix what this reports; see `oc adm upgrade` and `oc get co,mcp`"
+	failing := c.versionCondition("Failing").Message
+	said := cmp.Or(failing, c.versionCondition("Progressing").Message)
+	var w *Wait
+	if mentions(said, "etcd") {
+		w = cmp.Or(c.followDownVoter(""), c.followOperator(Install, ""))
+	} else if mentions(said, "machine-config") {
+		// That operator waits for the pool that it names, and always for the masters.
+		for _, name := range append(strings.Fields(c.remark("ClusterOperator", "machine-config", c.At).Text), "master") {
+			if pool := c.remark("MachineConfigPool", name, c.At); w == nil && pool.Text != "" {
+				w = endsAt("MachineConfigPool "+name, remedy, pool)
+			}
+		}
+	}
+	for name := range strings.FieldsSeq(strings.ReplaceAll(said, ",", " ")) {
+		if own := c.remark("ClusterOperator", name, c.At); w == nil && own.Text != "" && name != "etcd" {
+			w = endsAt("ClusterOperator "+name, remedy, own)
+		}
+	}
+	w = cmp.Or(w.behind(upgradeLink), endsAt(upgradeLink, remedy, Citation{"ClusterVersion", said}))
+	w.Overdue = failing != ""
+	return w
+}

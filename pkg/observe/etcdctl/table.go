@@ -1,0 +1,70 @@
+package etcdctl
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+)
+
+// unknownLeader is the Leader of a row of a table that lacks the leader's own row.
+const unknownLeader = math.MaxUint64
+
+// tableRows returns the rows, by column, of the tables of `-w table` that have a certain column.
+func tableRows(output []byte, column string) (all []map[string]string) {
+	var head []string
+	for line := range strings.Lines(string(output)) {
+		cells := strings.Split(line, "|")
+		for i := range cells {
+			cells[i] = strings.TrimSpace(cells[i])
+		}
+		if slices.Contains(cells, "ENDPOINT") || slices.Contains(cells, "PEER ADDRS") {
+			head = cells
+		} else if len(cells) == len(head) && slices.Contains(head, column) {
+			// A long cell continues in the next line, whose first cell is empty.
+			if cells[1] != "" || len(all) == 0 {
+				all = append(all, map[string]string{})
+			}
+			for i, name := range head {
+				all[len(all)-1][name] = strings.TrimSpace(all[len(all)-1][name] + " " + cells[i])
+			}
+		}
+	}
+	return all
+}
+
+// statusTable parses `endpoint status -w table`, which has no cluster ID and no revision.
+func statusTable(output []byte) (statuses []StatusRow) {
+	rows := tableRows(output, "RAFT TERM")
+	leader := facts.First(rows, func(row map[string]string) bool { return row["IS LEADER"] == "true" })
+	for _, row := range rows {
+		s := StatusRow{
+			Endpoint: row["ENDPOINT"], MemberID: number(row["ID"], 16), Leader: cmp.Or(number(leader["ID"], 16), unknownLeader),
+			Learner: row["IS LEARNER"] == "true", Version: row["VERSION"], Errors: []string{row["ERRORS"]},
+			Term: number(row["RAFT TERM"], 10), Index: number(row["RAFT INDEX"], 10), AppliedIndex: number(row["RAFT APPLIED INDEX"], 10),
+			Size: size(row["DB SIZE"]), InUse: size(row["IN USE"]), Quota: size(row["QUOTA"]),
+		}
+		if row["IS LEADER"] == "true" {
+			s.Leader = s.MemberID
+		} else if strings.Contains(row["ERRORS"], "no leader") {
+			s.Leader = 0
+		}
+		statuses = append(statuses, s)
+	}
+	return statuses
+}
+
+// number and size return 0, which means unknown, for a cell that is missing or not a number.
+func number(cell string, base int) uint64 {
+	n, _ := strconv.ParseUint(cell, base, 64)
+	return n
+}
+
+func size(cell string) int64 {
+	digits, unit, _ := strings.Cut(cell, " ")
+	n, _ := strconv.ParseFloat(digits, 64)
+	return int64(n * map[string]float64{"B": 1, "kB": 1e3, "MB": 1e6, "GB": 1e9}[unit])
+}

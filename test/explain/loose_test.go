@@ -1,0 +1,130 @@
+package explain
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	ft "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather/mustgathertest"
+)
+
+const (
+	memberTable = `+----+
+| ID | STATUS | NAME | PEER ADDRS | CLIENT ADDRS | IS LEARNER |
+| a | started | m1 | https://192.0.2.1:2380 | https://192.0.2.1:2379 | false |
+| b | started | m2 | https://192.0.2.2:2380 | https://192.0.2.2:2379 | false |
+| c | started | m3 | https://192.0.2.3:2380 | https://192.0.2.3:2379 | false |
+`
+	statusTable = `| ENDPOINT | ID | VERSION | DB SIZE | IS LEADER | IS LEARNER | RAFT TERM | RAFT INDEX | RAFT APPLIED INDEX | ERRORS |
+| https://192.0.2.1:2379 | a | 3.5.9 | 99 MB | false | false | 2 | 9 | 9 | |
+| https://192.0.2.2:2379 | b | 3.5.9 | 99 MB | false | false | 2 | 9 | 9 | |
+`
+	healthTable = `| ENDPOINT | HEALTH | TOOK | ERROR |
+| https://192.0.2.1:2379 | true | 9ms | |
+| https://192.0.2.2:2379 | true | 9ms | |
+| https://192.0.2.3:2379 | false | 5s | context deadline exceeded |
+`
+)
+
+func TestOneFileIsReadByItsContent(t *testing.T) {
+	g := stockGather(t, ft.Deleting(ft.C))
+	degraded("EtcdMembersDegraded: 2 of 3 members are available, node-c is unhealthy")(g)
+	log := func(line string) string { return lines(line, 12, g.at) }
+	fatal := func(err string) string {
+		return lines(`{"level":"fatal","ts":"TIME","msg":"failed to open database","error":"`+err+`"}`, 1, g.at)
+	}
+	slowRead := func(request string) string {
+		return log(`{"level":"warn","ts":"TIME","msg":"apply request took too long","took":"6s","request":"` + request + `"}`)
+	}
+	lost := strings.Repeat(`{"level":"warn","ts":"TIME","msg":"lost TCP streaming connection","remote-peer-id":"b"}`+"\n", 4) +
+		`{"level":"info","ts":"TIME","msg":"peer became active","peer-id":"b"}`
+	for _, test := range [][2]string{
+		{g.get(clusterOperator), `^AT RISK: EtcdMembersDegraded for node-c`},
+		{g.get(machinesAt + "c.yaml"), `^CANNOT TELL: Machine machine-c Deleting.* -> etcd's hook holds it`},
+		{`{"kind":"Node","metadata":{"name":"n","labels":{"node-role.kubernetes.io/master":""}},` +
+			`"status":{"conditions":[{"type":"Ready","status":"False","message":"why"}]}}`, `Node n is NotReady: "why"`},
+		{g.get(statusFile), `3 endpoints answer`},
+		{statusTable, `2 endpoints answer`},
+		{statusTable + "| | | | | | | | | | alarm:NOSPACE |\n", `^DOWN: .*NOSPACE`},
+		{memberTable + healthTable, `member m3 is down`},
+		{memberTable + "Failed to get the status of endpoint https://192.0.2.3:2379 (timeout)\n" + statusTable, `member m3 is down`},
+		{log("TIME\twarn\twal/wal.go:1\tslow fdatasync\t{\"took\": \"4s\"}"), `slow disk syncs`},
+		{log(`{"host":"a","message":"{\"level\":\"warn\",\"ts\":\"TIME\",\"msg\":\"slow fdatasync\",\"took\":\"4s\"}"}`), `slow disk syncs`},
+		{`{"MESSAGE":"panic: odd","SYSLOG_IDENTIFIER":"etcd","__REALTIME_TIMESTAMP":"1795172700000000"}`, `exits: "panic: odd"`},
+
+		{fatal("no such device"), `exits: "failed to open database: no such device"`},
+		{fatal("checksum error"), `its data is damaged`},
+		{slowRead(`key:\"/a\" limit:1 `), `slow applies`},
+		{slowRead(`key:\"health\" `), `^CANNOT TELL`},
+		{slowRead(`limit:1 keys_only:true `), `^CANNOT TELL`},
+		{lines(lost, 1, g.at), `^CANNOT TELL`},
+		{log(lost), `the network drops`},
+		{log("TIME WARNING: grpc: authentication handshake failed: x509: certificate has expired\n" +
+			`{"level":"error","ts":"TIME","msg":"rejected connection","error":"tls: bad certificate"}`), `has expired`},
+
+		{"", `it is empty;`},
+		{"hello\n", `it is text with no line of etcd;`},
+		{"%PDF-1.7", `application/pdf`},
+		{"apiVersion: v1\nkind: Service\nmetadata: {name: a}\n", `a Kubernetes Service`},
+		{log("I0101 01:00:00.0 1 a.go:1] hello\n" + `{"level":"warn","ts":"TIME","msg":"retrying of unary invoker failed"}`), `the log of an operator`},
+	} {
+		name := filepath.Join(t.TempDir(), "input")
+		in, out, err := os.Pipe()
+		if err = errors.Join(err, os.WriteFile(name, []byte(test[0]), 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		go func() {
+			_, _ = out.WriteString(strings.ReplaceAll(test[0], "\n", "\r\n"))
+			_ = out.Close()
+		}()
+		stdin := os.Stdin
+		os.Stdin = in
+		for _, from := range []string{name, "-"} {
+			text, _ := execute("explain", "--from-dir", from)
+			if first, _, _ := strings.Cut(text, "\n"); !regexp.MustCompile(test[1]).MatchString(first) {
+				t.Errorf("%s: want %s in\n%s", from, test[1], text)
+			}
+		}
+		os.Stdin, _ = stdin, in.Close()
+	}
+}
+
+func TestPartsOfGathersAndOfHosts(t *testing.T) {
+	g := stockGather(t, ft.Unhealthy(ft.C, time.Hour))
+	healthy := stockGather(t)
+	healthy.set("namespaces/openshift-etcd/pods/etcd-node-b/etcd-rev/etcd-rev/logs/current.log", lines(`{"level":"error","ts":"TIME","msg":"odd"}`, 9, g.at))
+	ends := func(message string) string {
+		return lines(`{"level":"info","ts":"TIME","caller":"etcdserver/a.go","msg":"`+message+`"}`, 1, g.at.Add(-time.Hour))
+	}
+	refused := `{"level":"warn","ts":"TIME","msg":"prober detected unhealthy status","remote-peer-id":"b","error":"connection refused"}`
+	for _, test := range []struct {
+		files       map[string]string
+		below, want string
+	}{
+		{g.files, mustgathertest.Image + "/etcd_info", "member node-c is down"},
+		{healthy.files, mustgathertest.Image + "/namespaces/openshift-etcd", "CANNOT TELL"},
+		{map[string]string{"list": memberTable, "health": healthTable}, "", "member m3 is down"},
+		{map[string]string{"b.log": ends("raft.node: b elected leader b at term 2"), "a.log": lines(refused, 9, g.at)}, "", "AT RISK"},
+		{map[string]string{"b.log": ends("raft.node: b elected leader b at term 2"),
+			"a.log": lines(refused+"\n"+`{"level":"info","ts":"TIME","msg":"a is starting a new election"}`, 9, g.at)}, "", "DOWN"},
+		{map[string]string{
+			"var/log/pods/openshift-etcd_etcd-a_1/etcd/0.log": ends("received signal; shutting down"),
+			"sos_commands/date/date":                          g.at.Format(time.UnixDate),
+			"sos_commands/logs/journalctl_--no-pager": "Jan 01 00:59:00 a kubenswrapper[7]: E0101 00:59:00.0 7 run.go:1] no config\n" +
+				"Jan 01 00:59:00 a systemd[1]: kubelet.service: Failed with result 'exit-code'.\n",
+		}, "", `AT RISK: etcd on a was stopped 1h ago -> the kubelet's last error: "no config"`},
+	} {
+		root := t.TempDir()
+		if err := mustgathertest.Write(root, test.files); err != nil {
+			t.Fatal(err)
+		}
+		if text, _ := execute("explain", "--from-dir", filepath.Join(root, test.below)); !strings.Contains(firstLine(t, text), test.want) {
+			t.Errorf("want %s in\n%s", test.want, text)
+		}
+	}
+}

@@ -1,0 +1,171 @@
+package explain
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+	"unicode/utf8"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	ft "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+)
+
+const (
+	machinesAt = "namespaces/openshift-machine-api/machine.openshift.io/machines/machine-"
+	nodesAt    = "cluster-scoped-resources/core/nodes/node-"
+	configAt   = "cluster-scoped-resources/config.openshift.io/"
+	longAgo    = "2025-12-31T20:00:00Z"
+)
+
+// status adds fields to the status of an object.
+func status(file, fields string) func(*gather) {
+	return func(g *gather) { g.replace(file, "\nstatus:\n", "\nstatus:\n  "+fields+"\n") }
+}
+
+func withFile(name, text string) func(*gather) {
+	return func(g *gather) { g.set(name, strings.ReplaceAll(text, "TIME", g.at.Format(time.RFC3339))+"\n") }
+}
+
+func daemonFails(why string) func(*gather) {
+	return func(g *gather) {
+		const key = "    machineconfiguration.openshift.io/"
+		g.replace(nodesAt+"b.yaml", "annotations:\n", "annotations:\n"+key+"state: Degraded\n"+key+"reason: "+why+"\n")
+	}
+}
+
+func degraded(message string) func(*gather) {
+	return func(g *gather) {
+		g.replace(clusterOperator, "Degraded, status: 'False'", fmt.Sprintf("Degraded, status: 'True', message: %q", message))
+	}
+}
+
+// firstLine also checks that the text fits one screen.
+func firstLine(t *testing.T, text string) string {
+	t.Helper()
+	first, _, _ := strings.Cut(text, "\n")
+	if strings.Count(text, "\n") > 40 || utf8.RuneCountInString(first) > 160 || strings.Contains(text, "takeover") {
+		t.Errorf("more than one screen:\n%s", text)
+	}
+	return first
+}
+
+func TestTheFirstLineIsTheChain(t *testing.T) {
+	type edits = []ft.Edit
+	type changes = []func(*gather)
+	deleted := ft.DeletingSince(ft.C, ft.Epoch.Add(-4*time.Hour))
+	successor := func(phase string) edits {
+		return edits{deleted, ft.NewMachine(ft.D), ft.Machine(ft.D, func(m *facts.Machine) { m.Phase = phase })}
+	}
+	released := func(more ...ft.Edit) edits {
+		return append(edits{ft.Voter(ft.D), ft.Released(ft.C), deleted, ft.MemberGone(ft.C)}, more...)
+	}
+	closed := ft.Facts(func(s *facts.Snapshot) { s.Budget.DisruptionsAllowed = 0 })
+	evicting := func(pod string) func(*gather) {
+		return status(machinesAt+"c.yaml", `conditions: [{type: Drained, status: "False", message: 'error when evicting pods/"`+pod+`" -n "ns": no'}]`)
+	}
+	event := func(about, at string) func(*gather) {
+		return withFile("namespaces/openshift-machine-api/core/events.yaml",
+			`{metadata: {name: e}, type: Warning, message: no quota, lastTimestamp: "`+at+`", involvedObject: {kind: Machine, name: `+about+`}}`)
+	}
+	drained := status(machinesAt+"c.yaml", `conditions: [{type: Drained, status: "True"}]`)
+	drainLog := withFile("namespaces/openshift-machine-config-operator/pods/p/machine-config-controller/machine-config-controller/logs/current.log",
+		`TIME E0101 01:00:00.0 1 drain_controller.go:1] error when evicting pods/"db" -n "ns": no`)
+	upgrade := status(configAt+"clusterversions/version.yaml",
+		`conditions: [{type: Progressing, status: "True", message: waiting on dns, lastTransitionTime: "`+longAgo+`"}]`)
+	slowDisk := func(g *gather) { g.set(logOfB, lines(`{"ts":"TIME","msg":"slow fdatasync","took":"2s"}`, 4, g.at)) }
+	for _, test := range []struct {
+		edits   edits
+		changes changes
+		want    string
+	}{
+		{nil, nil, `^HEALTHY: 3 of 3 voting members answer$`},
+		{edits{ft.Learner(ft.D)}, nil, `^HEALTHY: 3 of 3 voting members answer$`},
+		{edits{deleted}, nil, `^HEALTHY: Machine machine-c Deleting for 5h -> no replacement exists`},
+		{edits{deleted, ft.HostDead(ft.A, time.Hour), ft.HostDead(ft.B, time.Hour)}, nil, `^DOWN: quorum is lost`},
+		{successor("Failed"), changes{status(machinesAt+"d.yaml", "errorMessage: "+strings.Repeat("é ", 400)+"the cause")},
+			`5h -> replacement machine-d is Failed: "é.*the cause"$`},
+		{successor("Provisioning"), changes{event("machine-d", "TIME")}, `machine-d has no instance: "no quota"`},
+		{successor("Provisioning"), changes{event("machine-a", "TIME"), slowDisk}, `^AT RISK: .*machine-d has no instance; see also SlowDisk`},
+		{successor("Provisioning"), changes{status(machinesAt+"d.yaml", `providerStatus: {conditions: [{status: "False", message: no subnet}]}`)}, `"no subnet"`},
+		{successor("Provisioned"), changes{withFile("cluster-scoped-resources/certificates.k8s.io/certificatesigningrequests/a.yaml",
+			`{metadata: {name: csr-1}, spec: {signerName: kubernetes.io/kube-apiserver-client-kubelet}}`)}, `has no Node -> CSR csr-1 is pending`},
+		{edits{deleted, ft.Waiting(ft.D)}, changes{degraded("ClusterMemberControllerDegraded: who knows")}, `node-d has no member -> .*"who knows"`},
+		{edits{deleted, ft.Voter(ft.D), ft.HostDead(ft.B, time.Hour)}, nil, `hook holds it -> member node-b is down -> its Node is NotReady`},
+		{released(ft.Machine(ft.C, func(m *facts.Machine) { m.OtherHooks = []facts.OtherHook{{Point: "preDrain", Name: "h", Owner: "o"}} })), nil, `hook h of o`},
+		{released(ft.Cordoned(ft.B)), changes{daemonFails("bad file")}, `5h -> its drain waits for another -> node node-b updating: "bad file"`},
+		{released(ft.Cordoned(ft.C)), changes{evicting("db")}, `5h -> drain waits for pod ns/db: "no"`},
+		{released(ft.Cordoned(ft.C), closed, ft.Guard(ft.C, func(g *facts.Guard) { g.Ready = false })), changes{evicting("etcd-guard-node-c")},
+			`the guard on node-c has outlived its member`},
+		{released(), changes{drained, event("machine-c", "TIME")}, `its instance is not gone: "no quota"`},
+		{released(), changes{drained, event("machine-c", "2025-01-01T00:00:00Z")}, `its instance is not gone;`},
+		{released(), changes{drained, status(nodesAt+"c.yaml", "volumesAttached: [{name: v}]")}, `1 volume attached`},
+		{edits{ft.Cordoned(ft.B), ft.GuardGone(ft.B)}, changes{daemonFails("failed to drain"), drainLog}, `node-b updating -> drain waits for pod ns/db`},
+		{edits{ft.Cordoned(ft.A, ft.B)}, changes{daemonFails("failed to drain"), drainLog}, `its drain is unfinished: "failed to drain"`},
+		{nil, changes{func(g *gather) {
+			g.replace(etcdResource, "nodeName: node-b", "nodeName: node-b\n    lastFailedRevision: 9\n    lastFailedRevisionErrors: [no secret]")
+		}}, `pending on node-b -> its installer: "no secret"`},
+		{nil, changes{upgrade, withFile(configAt+"clusteroperators/dns.yaml", `{metadata: {name: dns}, status: {conditions: [{type: Degraded, status: "True", message: why}]}}`)},
+			`upgrade unfinished for 5h -> ClusterOperator dns: "why"`},
+		{nil, changes{upgrade, func(g *gather) { g.replace(configAt+"clusterversions/version.yaml", "dns", "machine-config") },
+			withFile(configAt+"clusteroperators/mc.yaml", `{metadata: {name: machine-config}, status: {conditions: [{type: Degraded, status: "True", message: pool infra}]}}`),
+			withFile("cluster-scoped-resources/machineconfiguration.openshift.io/machineconfigpools/infra.yaml", `{metadata: {name: infra}, spec: {paused: true}, status: {}}`),
+		}, `MachineConfigPool infra: "spec.paused is true"`},
+		{nil, changes{degraded("InstallerControllerDegraded: effect\nRevisionControllerDegraded: cause")}, `"cause"`},
+		{nil, changes{degraded("OtherDegraded: effect\nNodeControllerDegraded: cause")}, `"cause"`},
+		{nil, changes{upgrade, slowDisk}, `^AT RISK: slow disk syncs`},
+		{edits{ft.HostDead(ft.B, time.Hour)}, changes{func(g *gather) { g.replace(nodesAt+"b.yaml", "type: Ready", "type: Ready\n    message: no PLEG") }},
+			`member node-b is down.* -> its Node is NotReady: "no PLEG"; one more failure`},
+
+		{nil, changes{degraded("ADegraded: list: no cached client\nBDegraded: no cached client")}, `the operator cannot reach etcd, although`},
+		{nil, changes{degraded("GuardControllerDegraded: Missing operand on node old-1")}, `about old-1, which no longer exists`},
+		{nil, changes{degraded("EtcdDiskSlowDegraded: slow"), func(g *gather) {
+			g.replace(etcdResource, "conditions:\n", "conditions:\n  - {type: EtcdDiskSlow, status: 'True'}\n")
+		}}, `^HEALTHY`},
+	} {
+		t.Run(test.want, func(t *testing.T) {
+			g := stockGather(t, test.edits...)
+			for _, change := range test.changes {
+				change(g)
+			}
+			if text, _ := g.run("explain", "--from-dir"); !regexp.MustCompile(test.want).MatchString(firstLine(t, text)) {
+				t.Error(text)
+			}
+			g.says("", "!adm uncordon node-b", "!adm uncordon node-c")
+		})
+	}
+}
+
+func TestEqualConditionsAreOneFinding(t *testing.T) {
+	g := stockGather(t)
+	degraded("ADegraded: sync: it broke\nBDegraded: it broke\nCDegraded: pod etcd-node-b is odd")(g)
+	g.replace(etcdResource, "conditions:\n", "conditions:\n  - {type: BDegraded, status: 'True', message: it broke}\n")
+	if text, _ := g.run("explain", "--from-dir"); strings.Count(text, "Condition]") != 2 || !strings.Contains(text, "CDegraded for node-b") {
+		t.Error(text)
+	}
+}
+
+func TestTheOperatorIsQuotedOnlyAboutThePresentMembers(t *testing.T) {
+	behind := []ft.Edit{ft.Deleting(ft.C), ft.Learner(ft.D), ft.Unhealthy(ft.D, time.Minute)}
+	const said = `learner node-d has no vote -> the operator: "`
+	for _, edits := range [][]ft.Edit{behind, behind[1:]} {
+		g := ourGather(t, edits...)
+		g.publish(edits...)
+		g.says("HEALTHY", said+"learner node-d")
+	}
+	g := ourGather(t, ft.Deleting(ft.C), ft.Voter(ft.D))
+	g.publish(behind...)
+	g.says("HEALTHY", `!the operator: "`)
+}
+
+func TestThePageShowsMachinesAndTheChain(t *testing.T) {
+	g := stockGather(t, ft.Deleting(ft.C), ft.NewMachine(ft.D))
+	status(machinesAt+"d.yaml", "errorMessage: <b>")(g)
+	page, _ := g.run("explain", "-o", "html", "--from-dir")
+	for _, want := range []string{"<h2>Machines</h2>", "<li>Machine machine-c Deleting</li>", "<q>&lt;b&gt;</q>"} {
+		if !strings.Contains(page, want) || strings.Contains(page, "takeover") {
+			t.Errorf("want %s in %s", want, page)
+		}
+	}
+}
