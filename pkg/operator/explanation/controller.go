@@ -84,11 +84,12 @@ func data(p *pass.Pass, existing map[string]string) (map[string]string, error) {
 	}
 	var before explain.Explanation
 	// What cannot be read is written anew.
-	if json.Unmarshal([]byte(existing[explain.Key]), &before) == nil {
+	if json.Unmarshal([]byte(existing[explain.Key]), &before) == nil && existing[explain.ReadingKey] != "" {
 		before.ObservedAt = document.ObservedAt
 		if same, err := before.JSON(); err == nil && pass.SayTheSame(string(same), string(text)) {
 			return nil, nil
 		}
 	}
-	return map[string]string{explain.Key: string(text)}, nil
+	reading, err := explain.Reading(p.Etcd, &p.Snapshot)
+	return map[string]string{explain.Key: string(text), explain.ReadingKey: string(reading)}, err
 }
