@@ -194,7 +194,7 @@ func (w *walker) shrink() {
 }
 
 // adviceScript does what explain offers as a last resort, if it offers any. It replaces a Machine that it deletes.
-const adviceScript = `oc-etcd explain >advice.txt; cat advice.txt >>log/advice.log; test -s advice.txt || exit
+const adviceScript = `oc-etcd explain --details >advice.txt; cat advice.txt >>log/advice.log; test -s advice.txt || exit
 advised() { tr -s ' \n' ' ' <advice.txt | grep -o "$$1 [a-z0-9-]*" | head -1 | awk '{ print $$NF }'; }
 machine=$$(advised 'oc delete machines.machine.openshift.io') member=$$(advised 'etcdctl member remove')
 echo "following the advice: Machine '$$machine', member '$$member'" >>log/advice.log

@@ -22,7 +22,7 @@ steps:
 - hold: {that: hostsMember("$second"), for: 20s}
 - expect:
     condition: {type: ClusterMemberControllerProgressing, status: "True", reason: WaitingForAPIServerPod, contains: openshift-apiserver on node}
-- run: {only-checks: true, command: [bash, -c, 'oc-etcd explain | tee log/explain.txt | grep WaitingForAPIServerPod'], within: 1m}
+- run: {only-checks: true, command: [bash, -c, 'oc-etcd explain --details | tee log/explain.txt | grep WaitingForAPIServerPod'], within: 1m}
 - edit:
     object: {apiVersion: apps/v1, kind: Deployment, namespace: openshift-apiserver, name: apiserver}
     merge: {metadata: {annotations: {lab/unmanaged: null}}}

@@ -23,7 +23,7 @@ steps:
     within: 1m
 - run:
     only-checks: true
-    command: [sh, -c, 'oc-etcd explain >log/explain.txt; tr -s " \n" " " <log/explain.txt | grep -E "($old[^.]*$other|$other[^.]*$old)" | grep 2380']
+    command: [sh, -c, 'oc-etcd explain --details >log/explain.txt; tr -s " \n" " " <log/explain.txt | grep -E "($old[^.]*$other|$other[^.]*$old)" | grep 2380']
 - wait: {until: budget.disruptionsAllowed == 0, within: 10s}
 - drain: {node: $bridge, expect: refused, within: 15s}
 - uncordon: {node: $bridge}

@@ -37,7 +37,7 @@ steps:
     command:
     - sh
     - -c
-    - cluster-etcd-operator explain | grep -q '$old has authoritative API.*ClusterAPI'
+    - cluster-etcd-operator explain --details | grep -q '$old has authoritative API.*ClusterAPI'
     within: 30s
 - create:
     object:

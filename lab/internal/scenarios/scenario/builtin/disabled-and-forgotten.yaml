@@ -31,7 +31,7 @@ steps:
     - bash
     - -c
     - |
-      until cluster-etcd-operator explain >said && grep -q EtcdDisabled said; do sleep 2; done
+      until cluster-etcd-operator explain --details >said && grep -q EtcdDisabled said; do sleep 2; done
       kubectl get etcd cluster -o jsonpath='{range .status.conditions[*]}{.type} {.message}{"\n"}{end}' >>said
       tee log/said.log <said
       ! tr -s ' \n' ' ' <said | grep -E 'oc delete'

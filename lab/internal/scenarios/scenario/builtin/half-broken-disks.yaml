@@ -36,7 +36,7 @@ steps:
     within: 1m
 - run:
     only-checks: true
-    command: [sh, -c, 'oc-etcd explain >log/explain.txt; tr -s " \n" " " <log/explain.txt | grep "the disk of $old is full"']
+    command: [sh, -c, 'oc-etcd explain --details >log/explain.txt; tr -s " \n" " " <log/explain.txt | grep "the disk of $old is full"']
 - drain: {node: $other, expect: refused, within: 15s}
 - uncordon: {node: $other}
 - free-disk: {host: $old}

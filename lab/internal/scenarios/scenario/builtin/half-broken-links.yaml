@@ -40,7 +40,7 @@ steps:
     within: 1m
 - run:
     only-checks: true
-    command: [sh, -c, 'oc-etcd explain >log/explain.txt; tr -s " \n" " " <log/explain.txt | grep "drops those of full size"']
+    command: [sh, -c, 'oc-etcd explain --details >log/explain.txt; tr -s " \n" " " <log/explain.txt | grep "drops those of full size"']
 - release: {name: 'the budget stays closed, and the report stays'}
 
 # The leader at one end of the link hands over to the voter that reaches both.

@@ -30,7 +30,7 @@ steps:
 - expect:
     condition: {type: InstallerControllerProgressing, status: "True", reason: InstallHeld}
     within: 15s
-- run: {command: [sh, -c, 'oc-etcd explain | tee log/held.txt | grep -q "^HOLD "'], within: 30s}
+- run: {command: [sh, -c, 'oc-etcd explain --details | tee log/held.txt | grep -q "^HOLD "'], within: 30s}
 # One of the two nodes that are left gets a hold of its own, and the cluster's hold expires by itself.
 - run:
     command:

@@ -26,7 +26,7 @@ steps:
       for command in 'member list' 'endpoint health' 'endpoint status' 'alarm list'; do
         oc rsh -n openshift-etcd -c etcdctl etcd-master-0 etcdctl $$command -w json >"inspect/etcd_info/$${command/ /_}.json"
       done
-      oc etcd explain --from-dir inspect | tee log/explain.txt
+      oc etcd explain --details --from-dir inspect | tee log/explain.txt
       grep ^HEALTHY log/explain.txt
       if grep STOCK log/explain.txt; then exit 1; fi
     within: 3m

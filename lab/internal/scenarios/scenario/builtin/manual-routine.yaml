@@ -158,7 +158,7 @@ steps:
     - |
       oc get etcd cluster -o jsonpath='latest {.status.latestAvailableRevision}{"\n"}{range .status.nodeStatuses[*]}{.nodeName} {.currentRevision}{"\n"}{end}' |
         cut -d' ' -f2 | uniq -c | grep '^ *4 '
-      oc etcd explain | grep -F '16.00 GiB'
+      oc etcd explain --details | grep -F '16.00 GiB'
     within: 3m
 - run:
     command:
@@ -187,7 +187,7 @@ steps:
     - bash
     - -ec
     - |
-      oc etcd explain | grep Unmanaged
+      oc etcd explain --details | grep Unmanaged
       oc patch etcd cluster --type=merge -p '{"spec":{"managementState":"Managed"}}'
     within: 1m
 - wait:
@@ -201,7 +201,7 @@ steps:
     - |
       oc scale deployment etcd-operator -n openshift-etcd-operator --replicas=0
       oc wait pod -n openshift-etcd-operator -l app=etcd-operator --for=delete --timeout=2m
-      oc get etcd cluster -o json | jq 'del(.status.conditions[] | select(.type | test("(Degraded|Progressing|Current|FillsUp|HistoryShort|SingleNode)$$")))' | oc replace --subresource=status -f -
+      oc get etcd cluster -o json | jq 'del(.status.conditions[] | select(.type | test("(Degraded|Progressing|Current|FillsUp|HistoryShort|DiskSlow|SingleNode)$$")))' | oc replace --subresource=status -f -
       oc delete configmap etcd-pod -n openshift-etcd
       oc get clusterversion version -o json | jq 'del(.spec.overrides[] | select(.name == "etcd-operator"))' | oc replace -f -
     within: 3m

@@ -25,7 +25,7 @@ steps:
     - -ec
     - |
       kubectl get etcd cluster -o jsonpath='{range .status.conditions[*]}{.type}={.status} {.message}{"\n"}{end}' >conditions
-      cluster-etcd-operator explain >explained
+      cluster-etcd-operator explain --details >explained
       cat conditions explained | grep -v '=False $$' | tee log/restore-progress.log
       grep -q '^EtcdRestoreProgressing=True restored from .*; 2 of 3 members are back$$' conditions
       tr -s ' \n' ' ' <explained | grep -q 'RESTORE restored from .*; 2 of 3 members are back'
@@ -41,7 +41,7 @@ steps:
     - bash
     - -ec
     - |
-      cluster-etcd-operator explain | tee explained | grep 'to unblock'
+      cluster-etcd-operator explain --details | tee explained | grep 'to unblock'
       kubectl wait --for=condition=EtcdRestoreProgressing=False etcd/cluster --timeout=0
       ! grep RESTORE explained
     within: 2m
