@@ -90,10 +90,10 @@ type Change struct{ Kind, Node string }
 
 // The kinds of Change.
 const (
-	Join    = "Join"
-	Leave   = "Leave"
-	Install = "Install"
-	Drain   = "Drain"
+	Join    = "join"
+	Leave   = "leave"
+	Install = "install"
+	Drain   = "drain"
 )
 
 // Remark is a Warning event or a condition of an Object, such as "Machine a", or else a line in a controller's log.

@@ -36,6 +36,7 @@ func (r *Report) Headline() string {
 		case length-excess() >= minQuote && (len(links) <= 2 || excess() < length/4):
 			line = lead + `"` + shorten(quoted, length-excess()-1) + `"`
 		case len(links) > 2:
+			links[2] = "... " + links[2]
 			line = strings.Join(slices.Delete(links, 1, 2), " -> ") + line[len(lead):]
 		case length > minQuote/2+1:
 			line = lead + `"` + shorten(quoted, max(length-excess()-1, minQuote/2)) + `"`
@@ -63,10 +64,11 @@ func (c *cluster) withChain(r *Report) string {
 	}
 	same := slices.Contains(first.Members, w.node)
 	switch symptom := among(onlySymptoms, first.topic()); {
-	case !w.Overdue, len(w.Chain) == 1 && w.Quote.Text == "":
+	case len(w.Chain) == 1 && w.Quote.Text == "":
+	case !w.Overdue && !same && (!symptom || first.Subject != "" || r.Grave()):
 	case same && !symptom && w.Chain[0] == downLink(w.node):
 		// The finding is the cause, and is followed by the member that is down.
-	case same, symptom && (w.Quote.Text != "" || first.topic() == MemberDown || first.Subject == "") && first.Code != MemberDown:
+	case same, w.Overdue && symptom && (w.Quote.Text != "" || first.topic() == MemberDown || first.Subject == "") && first.Code != MemberDown:
 		return words("; ", w.String(), risk)
 	case !r.Grave() && w.Chain[0] != upgradeLink:
 		return w.String() + "; see also " + cmp.Or(first.Subject, first.Code)

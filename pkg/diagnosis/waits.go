@@ -209,6 +209,7 @@ func (c *cluster) followHost(node string) (w *Wait) {
 				c.exitOf(node) != nil && c.exitOf(node).code() == f.Code)
 	})
 	machine, _ := c.machineOf(node)
+	fatal := c.fatalIn(cmp.Or(c.logOf(node), &Log{}))
 	switch ready, pod := c.notReady(node), c.podOn(node); {
 	case cause != nil && !c.works(node):
 		w = endsAt(cause.Message, "follow the finding "+cause.Code)
@@ -218,6 +219,9 @@ func (c *cluster) followHost(node string) (w *Wait) {
 		if state := c.Machines[machine].Annotations["machine.openshift.io/instance-state"]; among("stopped terminated deallocated poweredoff shutoff", strings.ToLower(state)) {
 			w.Chain[0] = "its instance is " + state
 		}
+	case fatal != nil && c.crashLoops(node) && c.current(fatal.At):
+		// The exits of a member that is joining have no finding.
+		w = endsAt("etcd on "+node+" exits", "act on that message", Citation{c.logOf(node).File, fatal.Text})
 	case !c.works(node) && c.podSays(pod).Text != "":
 		w = endsAt("its etcd pod is not ready", "see `oc describe pod -n openshift-etcd "+argument(pod.Name)+"`", c.podSays(pod))
 	default:

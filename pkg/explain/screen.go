@@ -37,7 +37,7 @@ func (e *Explanation) Screen() string {
 		if f.Evidence = nil; f.Severity != diagnosis.Info {
 			add(1 + 4*min(i, 1)).finding(f)
 		} else {
-			add(8).finding(f)
+			add(8).say(severityLabels[f.Severity], f.Message)
 		}
 	}
 	if !e.StockOperator {

@@ -98,6 +98,9 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		{released(ft.Cordoned(ft.C)), changes{evicting("db")}, `5h -> drain waits for pod ns/db: "no"`},
 		{released(ft.Cordoned(ft.C), closed, ft.Guard(ft.C, func(g *facts.Guard) { g.Ready = false })), changes{evicting("etcd-guard-node-c")},
 			`the guard on node-c has outlived its member`},
+		{released(ft.Cordoned(ft.C)), changes{withFile("namespaces/openshift-machine-api/core/events.yaml", `{metadata: {name: e}, type: Normal,
+ reason: DrainRequeued, message: 'evicting pods/"db" -n "ns": no', lastTimestamp: "TIME", involvedObject: {kind: Machine, name: machine-c}}`)}, `pod ns/db`},
+		{edits{ft.DeletingSince(ft.C, ft.Epoch.Add(55*time.Minute)), ft.Desired(5)}, nil, `^AT RISK: Machine machine-c Deleting for 5m.*see also TooFewMembers`},
 		{released(), changes{drained, event("machine-c", "TIME")}, `its instance is not gone: "no quota"`},
 		{released(), changes{drained, event("machine-c", "2025-01-01T00:00:00Z")}, `its instance is not gone;`},
 		{released(), changes{drained, status(nodesAt+"c.yaml", "volumesAttached: [{name: v}]")}, `1 volume attached`},
@@ -135,6 +138,12 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 			g.says("", "!adm uncordon node-b", "!adm uncordon node-c")
 		})
 	}
+}
+
+func TestOnlyAnAdministratorsCordonIsUndone(t *testing.T) {
+	ourGather(t, ft.Cordoned(ft.C), ft.GuardGone(ft.C)).says("HEALTHY", "uncordon node-c")
+	ourGather(t, ft.Cordoned(ft.C), ft.GuardGone(ft.C), ft.Released(ft.C)).
+		says("HEALTHY", "!uncordon node-c", "let the deletion of Machine machine-c finish", "do not speed this up")
 }
 
 func TestEqualConditionsAreOneFinding(t *testing.T) {

@@ -82,6 +82,7 @@ var resources = []struct {
 	{"namespaces/kube-system/core/configmaps.json", "/api/v1/namespaces/kube-system/configmaps", polled},
 	{"namespaces/openshift-etcd/core/events.json", etcdCore + "events?fieldSelector=type=Warning", cached},
 	{"namespaces/openshift-machine-api/core/events.json", "/api/v1" + machineAPI + "events?fieldSelector=type=Warning", cached},
+	{"namespaces/openshift-machine-api/core/events/drains.json", "/api/v1" + machineAPI + "events?fieldSelector=reason=DrainRequeued", polled},
 	{"cluster-scoped-resources/certificates.k8s.io/certificatesigningrequests.json",
 		"/apis/certificates.k8s.io/v1/certificatesigningrequests", cached},
 	{"cluster-scoped-resources/machineconfiguration.openshift.io/machineconfigpools.json",

@@ -76,22 +76,23 @@ var (
 // readHost takes a host's date, and the last error of its kubelet.
 func (g *candidate) readHost(name string, in io.Reader) {
 	root := belowHost.ReplaceAllString(name, "")
-	host := g.hosts[root]
-	err := eachLine(in, func(line string) {
+	host, wanted := g.hosts[root], "UTC"
+	if strings.Contains(name, "journalctl") {
+		wanted = "ube" // kubelet, Kubelet, kubenswrapper and hyperkube
+	}
+	lines, err := lastLines(in, wanted)
+	for _, line := range lines {
 		for _, layout := range []string{"Mon Jan _2 15:04:05 UTC 2006", "Mon Jan _2 03:04:05 PM UTC 2006", "Universal time: Mon 2006-01-02 15:04:05 UTC"} {
 			if at, err := time.Parse(layout, line); err == nil {
 				host.At = at
 			}
-		}
-		if !strings.Contains(line, "ube") {
-			return
 		}
 		if match := ofKubelet.FindStringSubmatch(line); match != nil && !withoutCause.MatchString(line) {
 			if text := complaintIn(match[1] + match[2]); text != "" {
 				host.Kubelet = diagnosis.Citation{File: name, Text: text}
 			}
 		}
-	})
+	}
 	if g.hosts[root] = host; err != nil {
 		g.files = append(g.files, file{location: location{base: ".", name: name, part: notRead, layout: hosts}})
 	}

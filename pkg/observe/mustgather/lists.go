@@ -57,7 +57,7 @@ func neededOf(at location, text []byte) []byte {
 		"ConfigMap bootstrap":      m.Name == "bootstrap" || m.Name == "cluster-config-v1",
 		"ConfigMap config":         strings.HasPrefix(m.Name, "config"),
 		apiServerConfig:            m.Name == "config",
-		events:                     bytes.Contains(text, []byte(`"Warning"`)),
+		events:                     bytes.Contains(text, []byte(`"Warning"`)) || bytes.Contains(text, []byte(drainRequeued)),
 		secrets:                    bytes.Contains(text, []byte(`"tls.crt"`)) || bytes.Contains(text, []byte("certificate-not-after")),
 	}[at.part]; filtered && !wanted {
 		return nil

@@ -19,24 +19,28 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
-// maxRemarks bounds the lines that are kept of a controller's log, and maxLineBytes each of them.
-const maxRemarks, maxLineBytes = 500, 4096
+// maxLines bounds the lines that are judged of a log that is not etcd's, and maxLineBytes each of them.
+const maxLines, maxLineBytes = 5000, 4096
+
+// drainRequeued is the Normal event with the error of a drain. The Machine API does not store its Drained=False condition.
+const drainRequeued = "DrainRequeued"
 
 var (
 	klogHead  = regexp.MustCompile(`([IWEF])\d{4} [\d:.]+ +\d+ \S+\] `)
 	complaint = regexp.MustCompile(`(?i)error|fail|cannot|unable|not authorized|attached`)
 )
 
-func eachLine(from io.Reader, visit func(string)) error {
+// lastLines returns the last of the lines that contain a text.
+func lastLines(from io.Reader, containing string) (lines []string, err error) {
 	for in, continued := bufio.NewReaderSize(from, maxLineBytes), false; ; {
 		line, more, err := in.ReadLine()
 		if errors.Is(err, io.EOF) {
-			return nil
+			return lines, nil
 		} else if err != nil {
-			return err
+			return lines, err
 		}
-		if !continued {
-			visit(string(bytes.TrimSpace(line)))
+		if !continued && bytes.Contains(line, []byte(containing)) {
+			lines = append(lines[max(len(lines)-maxLines, 0):], string(bytes.TrimSpace(line)))
 		}
 		continued = more
 	}
@@ -56,15 +60,14 @@ func complaintIn(line string) string {
 
 // readRemarks keeps the last complaints in the log of a controller. Each line begins with its time.
 func (g *candidate) readRemarks(name string, in io.Reader) error {
-	var kept []diagnosis.Remark
-	err := eachLine(in, func(line string) {
+	lines, err := lastLines(in, "")
+	for _, line := range lines {
 		stamp, rest, _ := strings.Cut(line, " ")
 		at, err := time.Parse(time.RFC3339, stamp)
 		if text := complaintIn(rest); text != "" && err == nil {
-			kept = append(kept[max(len(kept)-maxRemarks, 0):], diagnosis.Remark{File: name, Text: text, At: at})
+			g.remarks = append(g.remarks, diagnosis.Remark{File: name, Text: text, At: at})
 		}
-	})
-	g.remarks = append(g.remarks, kept...)
+	}
 	return err
 }
 
@@ -79,7 +82,7 @@ type withConditions struct {
 func (g *gathering) allRemarks() []diagnosis.Remark {
 	all := g.remarks
 	for _, e := range decode[corev1.Event](g, events) {
-		if about := e.InvolvedObject; e.Type == corev1.EventTypeWarning {
+		if about := e.InvolvedObject; e.Type == corev1.EventTypeWarning || e.Reason == drainRequeued {
 			at := cmp.Or(ptr.Deref(e.Series, corev1.EventSeries{}).LastObservedTime.Time, e.LastTimestamp.Time, e.EventTime.Time)
 			all = append(all, diagnosis.Remark{File: "events of " + e.Namespace, Object: about.Kind + " " + about.Name, Text: e.Message, At: at})
 		}
