@@ -230,9 +230,9 @@ func (s *stage) refusals(admin *frontDoor) {
 	admin.expect(s.T, "replace node-a", 1, "the stock operator")
 	s.patch(etcds+"/cluster/status", `{status: {latestAvailableRevision: 1,
   conditions: [{type: ExplanationControllerDegraded, status: "False", lastTransitionTime: "2026-01-01T00:00:00Z"}]}}`)
-	s.create(leases, `{metadata: {name: %s}, spec: {renewTime: "2020-01-01T00:00:00.000000Z"}}`, path.Base(lease))
+	s.create(leases, `{metadata: {name: %s}, spec: {holderIdentity: operator_1, renewTime: "2020-01-01T00:00:00.000000Z"}}`, path.Base(lease))
 	admin.expect(s.T, "replace node-a", 1, "the operator does not run")
-	s.patch(lease, `{spec: {renewTime: "%s"}}`, time.Now().Add(time.Hour).UTC().Format(metav1.RFC3339Micro))
+	s.patch(lease, `{spec: {holderIdentity: operator_1, renewTime: "%s"}}`, time.Now().Add(time.Hour).UTC().Format(metav1.RFC3339Micro))
 	s.patch(etcds+"/cluster", `{spec: {managementState: Unmanaged}}`)
 	admin.expect(s.T, "replace node-a", 1, "the operator is Unmanaged")
 	s.patch(etcds+"/cluster", `{spec: {managementState: Managed}}`)
