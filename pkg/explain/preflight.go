@@ -136,7 +136,7 @@ func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, 
 	p.pods(o.Pods.Items)
 	if p.Restarts > 0 {
 		p.Changes = append(p.Changes,
-			"each control-plane node keeps hourly backups in /var/lib/etcd-auto-backup, on a tenth of its disk at most",
+			"each control-plane node keeps hourly backups in /var/lib/etcd-auto-backup, on a fifth of its disk at most",
 			"missing or expiring certificates are reissued")
 		if facts.NewView(&s).Single() {
 			p.Changes = append(p.Changes, "the API is unavailable while the only member restarts")
