@@ -63,7 +63,7 @@ func WithCause(v *facts.View, f reason.Finding) reason.Finding {
 		return f
 	}
 	m := v.SortedMembers[i]
-	cause := cmp.Or(Cause(v, m.Node), transferProgress(v, m))
+	cause := cmp.Or(Cause(v, m.Node), TransferProgress(v, m))
 	if cause.Reason == "" && movedNode(v, m) != nil && !m.Leaves() {
 		cause = addressChanged(m)
 	}

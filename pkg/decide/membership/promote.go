@@ -22,7 +22,7 @@ func (p *draft) considerPromotions() {
 			p.warn(t, about(m, reason.FalseVoter))
 			continue
 		}
-		if progress := transferProgress(p.View, m); progress.Reason != "" {
+		if progress := TransferProgress(p.View, m); progress.Reason != "" {
 			p.refuse(PromoteLearner, t, progress)
 			continue
 		}

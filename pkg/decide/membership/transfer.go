@@ -10,9 +10,9 @@ import (
 
 const megabyte = 1_000_000
 
-// transferProgress says how far a member is with the leader's snapshot; the zero Finding if it is not busy with one (rule R5.3).
+// TransferProgress says how far a member is with the leader's snapshot; the zero Finding if it is not busy with one (rule R5.3).
 // etcd shows no progress while it opens a database, so that gets the time that a slow disk needs.
-func transferProgress(v *facts.View, m *facts.HostedMember) reason.Finding {
+func TransferProgress(v *facts.View, m *facts.HostedMember) reason.Finding {
 	t := m.Transfer
 	if !t.Receiving() {
 		if m.StalledFor >= facts.SlowReadTime(t.StoredBytes) || m.Node == nil || !m.Node.Etcd.ContainerRunning.Holds() || Cause(v, m.Node).Reason != "" {
