@@ -302,7 +302,7 @@ func (c *cluster) startedAt(node string) (at time.Time) {
 // excused reports whether the member of a node may fail for now, because of planned work or as a new learner.
 func (c *cluster) excused(node string) bool {
 	m := c.memberOn(node)
-	return c.plannedWork(node) != "" || m != nil && m.Learner && c.within(restartTimeout, c.learnsSince(m))
+	return c.plannedWork(node) != "" || m != nil && m.Learner && (c.within(restartTimeout, c.learnsSince(m)) || c.followTransfer(node) != nil)
 }
 
 // voters returns the voting members that are in one of the states, or all of them.

@@ -11,6 +11,7 @@ import (
 
 	configv1 "github.com/openshift/api/config/v1"
 	operatorv1 "github.com/openshift/api/operator/v1"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
@@ -132,7 +133,11 @@ var (
 	// filler matches what the stock operator says before a node's reason, and of the members that are healthy.
 	filler    = regexp.MustCompile(`The master nodes not ready: | since [\d :-]+ \+0000 UTC|\{Member:[^{}]*Healthy:true[^{}]*\} ?`)
 	namesNode = regexp.MustCompile(`(?:\bnodes? "|\bnode/|\b(?:on|for) node:? "?)([a-z0-9][a-z0-9.-]*[a-z0-9])|, ([a-z0-9.-]+) is unhealthy`)
-	noClient  = regexp.MustCompile(`cached client|etcd client|create client|:2379|(?i:member).*(deadline exceeded|timeout|timed out)`)
+	// namesSecret matches the certificates of a node, and notNode the addresses and CA bundles that would pass for its name.
+	namesSecret = regexp.MustCompile(`\betcd-(?:peer|serving-metrics|serving)-([a-z0-9][a-z0-9.-]*[a-z0-9])`)
+	notNode     = regexp.MustCompile(`\b\d+(\.\d+){3}\b|\b[0-9a-f]+:[0-9a-f]*:|\betcd-(peer-client|serving)-ca\b|\.(crt|key)\b`)
+	noClient    = regexp.MustCompile(`cached client|etcd client|create client|(dial|connect).*:2379|` +
+		`(?i:member ?list|(list|get|retriev)[a-z ]*member).*(deadline exceeded|timeout|timed out)`)
 )
 
 // readConditions returns those that report a problem. What the ClusterOperator copies from the etcd resource counts once.
@@ -180,7 +185,14 @@ func (c *cluster) readConditions() (all []condition) {
 
 // nodesIn returns the nodes that a message names, also by address or in the name of a pod.
 func (c *cluster) nodesIn(message string) (nodes []string) {
-	for _, match := range namesNode.FindAllStringSubmatch(message, -1) {
+	text := notNode.ReplaceAllString(message, "?")
+	for _, match := range namesSecret.FindAllStringSubmatch(text, -1) {
+		// The name of a Secret may end with a revision.
+		if !slices.ContainsFunc(c.Nodes, func(n corev1.Node) bool { return strings.HasPrefix(match[1], n.Name+"-") }) && match[1] != "metrics" {
+			nodes = append(nodes, match[1])
+		}
+	}
+	for _, match := range namesNode.FindAllStringSubmatch(text, -1) {
 		// A plain word is more likely prose than a name.
 		if name := match[1] + match[2]; strings.ContainsAny(match[0], `",-.0123456789`) {
 			nodes = append(nodes, name)
@@ -268,7 +280,7 @@ func conditions(c *cluster) []Finding {
 			f.Remedy = checkDisk
 		}
 		switch {
-		case k.kind == "EtcdMembersAvailable" && k.status == "False" && len(c.voters(answers, fails)) == 0 && !c.OperatorAway:
+		case k.kind == "EtcdMembersAvailable" && k.status == "False" && (len(c.voters(answers, fails)) == 0 || c.askedOnlyOne()) && !c.OperatorAway:
 			f.Code, f.Severity, f.Message = QuorumLost, Outage, "quorum is probably lost: "+f.Message
 			f.Remedy = keepMembers + ". Check `etcdctl endpoint status --cluster` on each control-plane host"
 		case k.source == SourceClusterOperator:

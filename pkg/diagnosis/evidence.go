@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/etcdctl"
 )
 
@@ -83,6 +84,8 @@ type Evidence struct {
 	HandedBack bool
 	// OperatorWaits has this operator's current reason for not changing a member or a revision; nil if that is not known.
 	OperatorWaits map[Change]string `json:"-"`
+	// Transfers says how far members are with the leader's snapshot.
+	Transfers map[facts.MemberID]reason.Finding `json:"-"`
 }
 
 // Change is something that the operator does on a node. Without a Node, it stands for all.

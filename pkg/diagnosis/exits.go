@@ -116,13 +116,19 @@ func stoppedAt(l *Log) time.Time {
 func notRestarted(c *cluster) (found []Finding) {
 	for _, l := range c.Logs {
 		at := stoppedAt(l)
-		if at.IsZero() || l.Host.At.Sub(at) < 5*time.Minute || c.works(l.Member) {
+		// The abbreviation of a time zone is ambiguous, so a local date is not known.
+		undated := l.Host.At.IsZero() && l.Host.Kubelet.Text != ""
+		if at.IsZero() || !undated && l.Host.At.Sub(at) < 5*time.Minute || c.works(l.Member) {
 			continue
 		}
 		f := Finding{
 			Code: "NotRestarted", Severity: Critical, Members: []string{l.Member}, Remedy: c.logsOf(l.Member, "etcd") + ". " + keepData,
 			Message:  "etcd on " + l.Member + " was stopped " + age(l.Host.At.Sub(at)) + " ago",
 			Evidence: []Citation{{l.File, "it ends with a shutdown at " + stamp(at) + ", and the host's date is " + stamp(l.Host.At)}},
+		}
+		if undated {
+			f.Severity, f.Message = Warning, "etcd on "+l.Member+" was stopped at "+stamp(at)
+			f.Evidence[0].Text = "it ends with that shutdown, and the host's date in UTC is not known"
 		}
 		if said := l.Host.Kubelet; said.Text != "" {
 			f.Message, f.Evidence = f.Message+" -> the kubelet's last error: "+quote(said.Text), append(f.Evidence, said)

@@ -59,12 +59,18 @@ func (c *cluster) withChain(r *Report) string {
 		return w.String() + "; " + r.Summary
 	}
 	first, risk := r.Findings[0], ""
-	if len(c.voters(fails)) > 0 && !c.survivesOneMore() {
+	if len(c.voters(fails)) > 0 && !c.survivesOneMore() && !c.askedOnlyOne() {
 		risk = "one more failure loses quorum"
 	}
 	same := slices.Contains(first.Members, w.node)
+	replaced := facts.First(first.Members, func(node string) bool {
+		machine, _ := c.machineOf(node)
+		return c.fails(node) && w.Chain[0] == deletingLink(machine)
+	})
 	switch symptom := among(onlySymptoms, first.topic()); {
 	case len(w.Chain) == 1 && w.Quote.Text == "":
+	case symptom && replaced != "":
+		return words("; ", downLink(replaced), w.String(), risk)
 	case !w.Overdue && !same && (!symptom || first.Subject != "" || r.Grave()):
 	case same && !symptom && w.Chain[0] == downLink(w.node):
 		// The finding is the cause, and is followed by the member that is down.

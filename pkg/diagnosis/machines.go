@@ -68,7 +68,9 @@ func (c *cluster) followHook(m *facts.Machine) *Wait {
 	const link = "etcd's hook holds it"
 	node := string(m.NodeRef)
 	staying := facts.Count(c.known.SortedMachines, func(o *facts.Machine) bool { return !o.Deleting && c.machineVotes(o) })
-	successor := facts.First(c.known.SortedMachines, func(o *facts.Machine) bool { return !o.Deleting && !c.machineVotes(o) })
+	isNew := func(o *facts.Machine) bool { return !o.Deleting && !c.machineVotes(o) }
+	successor := cmp.Or(facts.First(c.known.SortedMachines, func(o *facts.Machine) bool { return isNew(o) && o.Phase != "Failed" }),
+		facts.First(c.known.SortedMachines, isNew))
 	for _, o := range c.members {
 		if o.Learner && o.Machine != nil && !o.Machine.Deleting {
 			successor = o.Machine
@@ -109,21 +111,29 @@ func (c *cluster) followNewMachine(m *facts.Machine, role string) *Wait {
 	switch m.Phase {
 	case "Failed":
 		w := endsAt(link+" is Failed", describeMachine(m)+". A Failed Machine is not retried, so create another", c.machineSays(m), remark)
+		if facts.Count(c.known.SortedMachines, func(o *facts.Machine) bool { return !o.Deleting && o.Phase != "Failed" }) >= cmp.Or(c.desired(), 3) {
+			w.Remedy = "add no Machine: there are enough without this one. So that no other fails alike, " + describeMachine(m)
+		}
 		w.Overdue = true
 		return w
 	case "", "Pending", "Provisioning":
 		return endsAt(link+" has no instance", describeMachine(m), remark, c.machineSays(m))
 	}
 	link += " has no Node"
-	for _, csr := range c.PendingCSRs {
-		// A host that asks for another name than its Machine has is a common reason why its CSR is not approved.
-		own := slices.ContainsFunc(object.Status.Addresses, func(a corev1.NodeAddress) bool { return a.Address == csr.Node })
-		if own || c.node(csr.Node) == nil {
-			return endsAt(words(" of ", "CSR "+csr.Name, csr.Node)+" is pending", "check that it is from this Machine's host, and then run "+
-				"`oc adm certificate approve "+argument(csr.Name)+"`", c.remark("CSR", csr.Name, time.Time{})).behind(link)
-		}
+	const readConsole = "its instance exists. Read its console, and check that it reaches ports 22623 and 6443 of the API"
+	own := facts.Find(c.PendingCSRs, func(csr CSR) bool {
+		return csr.Node == object.Name || slices.ContainsFunc(object.Status.Addresses, func(a corev1.NodeAddress) bool { return a.Address == csr.Node })
+	})
+	// A host that asks for another name than its Machine has is a common reason why its CSR is not approved.
+	csr := cmp.Or(own, facts.Find(c.PendingCSRs, func(csr CSR) bool { return c.node(csr.Node) == nil }))
+	if csr == nil {
+		return endsAt(link, readConsole, c.machineSays(m), remark)
 	}
-	return endsAt(link, "its instance exists. Read its console, and check that it reaches ports 22623 and 6443 of the API", c.machineSays(m), remark)
+	pending, said := words(" of ", "CSR "+csr.Name, csr.Node)+" is pending", c.remark("CSR", csr.Name, time.Time{})
+	if own == nil {
+		return endsAt(pending+", maybe another host's", readConsole+". Compare its host name with that in the CSR", said).behind(link)
+	}
+	return endsAt(pending, "check that it is from this Machine's host, and then run `oc adm certificate approve "+argument(csr.Name)+"`", said).behind(link)
 }
 
 // machineSays returns the error of a Machine, or else that of its provider.

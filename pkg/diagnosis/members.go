@@ -203,11 +203,16 @@ func (c *cluster) provesQuorum() bool {
 		slices.ContainsFunc(c.voters(answers), func(m *member) bool { return m.health != nil && m.health.Healthy && !m.unhealthy })
 }
 
+// askedOnlyOne reports whether all that etcdctl shows is one silent endpoint, of a cluster that may have quorum without it.
+func (c *cluster) askedOnlyOne() bool {
+	return !c.listed && len(c.members) == 1 && c.members[0].state == fails && len(c.Statuses) == 0 && c.desired() != 1 && c.desired() != 2
+}
+
 func (c *cluster) tooFewAnswer() bool {
 	// Without health checks, a host that is down only lacks its row in the status.
 	checked := slices.ContainsFunc(c.members, func(m *member) bool { return m.probe.Served != facts.Unknown })
 	leaderless := !checked && len(c.voters(answers)) == 0 && len(c.Statuses) > 0
-	return len(c.voters(fails)) > 0 && (!gate.HasQuorum(c.view) || leaderless)
+	return len(c.voters(fails)) > 0 && !c.askedOnlyOne() && (!gate.HasQuorum(c.view) || leaderless)
 }
 
 // quorumLostInLogs stands in where no member was asked: most logs, and two at least, end without a leader or with a crash.
@@ -229,7 +234,8 @@ func (c *cluster) quorumLostInLogs() []Finding {
 			f.Members, f.Evidence = append(f.Members, l.Member), append(f.Evidence, t.cite())
 		}
 	}
-	if len(c.voters(answers, fails)) > 0 || len(f.Members) < 2 || 2*len(f.Members) < max(len(c.Logs), len(c.voters()), len(c.etcdPods())) {
+	if len(c.voters(answers, fails)) > 0 && !c.askedOnlyOne() || len(f.Members) < 2 ||
+		2*len(f.Members) < max(len(c.Logs), len(c.voters()), len(c.etcdPods())) {
 		return nil
 	}
 	f.Message = "quorum is probably lost: the logs of " + and(f.Members) + " end without a leader, with an exit or early"
@@ -344,7 +350,9 @@ func membersDown(c *cluster) []Finding {
 			f.Code, f.Severity, f.Message = MemberRestarting, Info, "member "+m.name+" is away because "+why
 			f.Remedy = "wait, and drain no other control-plane node meanwhile"
 		}
-		if !c.survivesOneMore() {
+		if c.askedOnlyOne() {
+			f.Remedy += ". Ask the other members too: only this one was checked"
+		} else if !c.survivesOneMore() {
 			f.Message += "; one more failure loses quorum"
 		} else if bridges := c.bridges(); len(bridges) > 0 {
 			f.Message += "; with the broken link, etcd cannot spare " + and(bridges)
@@ -448,7 +456,9 @@ func learners(c *cluster) []Finding {
 			Code: "LearnerJoining", Severity: Info, Members: []string{m.name}, Message: m.name + " is joining as a learner",
 			Evidence: []Citation{c.cite(SourceMemberList, "%s is a learner", m.name)}, Remedy: "wait: it can vote once it has caught up",
 		}
-		if from := c.learnsSince(m); !c.within(restartTimeout, from) {
+		if w := c.followTransfer(m.node); w != nil {
+			f.Message, f.Remedy = w.String(), w.Remedy
+		} else if from := c.learnsSince(m); !c.within(restartTimeout, from) {
 			f.Code, f.Severity, f.Message = "LearnerStuck", Warning, "learner "+m.name+" has not answered"+since(from)
 			f.Evidence, f.Remedy = append(f.Evidence, c.whyDown(m)...), c.logsOf(m.node, "etcd")
 			if m.state != fails && !c.crashLoops(m.node) {

@@ -87,6 +87,8 @@ func (w Wait) String() string {
 	links := slices.Clone(w.Chain)
 	if w.Age != "" && len(links) > 0 {
 		links[0] += " for " + w.Age
+	} else if len(links) > 0 {
+		links[0] += since(w.Since)
 	}
 	if w.Quote.Text == "" {
 		return strings.Join(links, " -> ")

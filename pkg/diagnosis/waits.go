@@ -15,6 +15,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -30,6 +31,8 @@ const (
 )
 
 func downLink(node string) string { return "member " + node + " is down" }
+
+func deletingLink(machine string) string { return "Machine " + machine + " Deleting" }
 
 // endsAt returns the last link of a chain, with the first of the quotes that has a text.
 func endsAt(link, remedy string, quotes ...Citation) *Wait {
@@ -79,7 +82,7 @@ func (c *cluster) waits() (all []Wait) {
 			if (m.Hook == facts.HookMissing || m.ExcludedFromDrain) && c.hostsVoter(string(m.NodeRef)) && !c.fails(string(m.NodeRef)) {
 				w.Remedy = "do not speed this up: the Machine still hosts a voter, and no hook protects it. Back up etcd, and add a replacement"
 			}
-			add(w.behind("Machine "+string(m.Name)+" Deleting"), m.DeletionTimestamp, restartTimeout)
+			add(w.behind(deletingLink(string(m.Name))), m.DeletionTimestamp, restartTimeout)
 		}
 	}
 	for i, n := range c.Nodes {
@@ -101,13 +104,20 @@ func (c *cluster) waits() (all []Wait) {
 	}
 	for _, n := range c.Nodes {
 		// With enough voters, a node may stay a spare.
-		wanted := len(c.voters()) < c.desired() || c.OperatorWaits[Change{Join, n.Name}] != "" || c.notReady(n.Name) != nil
+		wanted := len(c.voters()) < c.desired() || c.OperatorWaits[Change{Join, n.Name}] != "" || c.notReady(n.Name) != nil || c.followTransfer(n.Name) != nil
 		if c.listed && wanted && !c.hostsVoter(n.Name) && !c.replaced(n.Name) && !c.Restoring {
 			add(c.followJoin(n.Name), c.learnsSince(cmp.Or(c.memberOn(n.Name), &member{node: n.Name})), restartTimeout)
 		}
 	}
 	add(c.followRollout(), facts.First(c.conditions, func(k condition) bool { return k.kind == "NodeInstallerProgressing" }).since, restartTimeout)
 	add(c.followUpgrade(), c.versionCondition("Progressing").LastTransitionTime.Time, upgradeTimeout)
+	outage := facts.Find(c.findings, func(f Finding) bool { return f.Severity == Outage })
+	for i, w := range all {
+		// What brings a voter back also helps to end the outage.
+		if outage != nil && !(c.hostsVoter(w.node) && c.fails(w.node)) {
+			all[i].Remedy = "get etcd working first, as the finding " + outage.Code + " says. Change no Machine until then"
+		}
+	}
 	// A chain that reaches a cause says more than one that does not.
 	order := func(w Wait) int {
 		return slices.Index([]bool{w.Overdue && (len(w.Chain) > 1 || w.Quote.Text != ""), w.Overdue, true}, true)
@@ -133,12 +143,17 @@ func (c *cluster) followUpdate(n *corev1.Node) *Wait {
 	failed := among("Degraded Unreconcilable", daemon("state"))
 	w := endsAt(link, "leave the node to the machine config operator. Fix what its daemon there reports: "+
 		"`oc logs -n openshift-machine-config-operator -l k8s-app=machine-config-daemon -c machine-config-daemon --prefix`", said)
+	host := c.followHost(n.Name)
+	if !failed && c.plannedWork(n.Name) != "" && !c.awaySince(n.Name).IsZero() {
+		// An update includes a reboot.
+		host = nil
+	}
 	switch drains := strings.HasPrefix(daemon("desiredDrain"), "drain") && daemon("desiredDrain") != daemon("lastAppliedDrain"); {
 	case !observe.IsUpdating(n) && !n.Spec.Unschedulable:
 		return nil
 	case !observe.IsUpdating(n):
 		link = "node " + n.Name + " cordoned"
-		return cmp.Or(cmp.Or(c.followHost(n.Name), c.followGuard(n.Name)).behind(link),
+		return cmp.Or(cmp.Or(host, c.followGuard(n.Name)).behind(link),
 			endsAt(link, "finish the work for which it was cordoned: upgrades and the drains of Machines wait for that"))
 	case drains || strings.Contains(said.Text, "drain"):
 		// Most lines about evictions do not name their node, so they count only while no other one is drained.
@@ -148,7 +163,7 @@ func (c *cluster) followUpdate(n *corev1.Node) *Wait {
 		})
 		w = c.followDrain(n.Name, cmp.Or(Citation{line.File, line.Text}, said)).behind(link)
 	case said.Text == "" || c.notReady(n.Name) != nil:
-		w = cmp.Or(c.followHost(n.Name).behind(link), w)
+		w = cmp.Or(host.behind(link), w)
 	}
 	w.Overdue, w.node = failed, cmp.Or(w.node, n.Name)
 	return w
@@ -292,8 +307,29 @@ func (c *cluster) followJoin(node string) *Wait {
 		// The probes of a learner fail while it receives its snapshot. The operator knows how far that is.
 		host = nil
 	}
-	w := cmp.Or(cmp.Or(host, c.followInstaller(node), c.followDownVoter(node), c.followOperator(Join, node)).behind(link), endsAt(link, readOperatorLog))
+	w := cmp.Or(cmp.Or(c.followTransfer(node), host, c.followInstaller(node), c.followDownVoter(node), c.followOperator(Join, node)).behind(link),
+		endsAt(link, readOperatorLog))
 	w.node = cmp.Or(w.node, node)
+	return w
+}
+
+// followTransfer says how far a learner is with the leader's snapshot; nil unless a current report has it busy with one.
+func (c *cluster) followTransfer(node string) *Wait {
+	m := c.memberOn(node)
+	if m == nil || !m.Learner || !c.listed || c.LinksStale || c.HandedBack || c.lostQuorum() || c.notReady(node) != nil || c.crashLoops(node) {
+		return nil
+	}
+	progress := c.Transfers[facts.MemberID(m.ID)]
+	if progress.Reason == "" {
+		return nil
+	}
+	// Only the operator knows for how long a database has been opening.
+	if said := c.OperatorWaits[Change{Join, node}]; progress.Reason == reason.LearnerOpensDatabase && !strings.Contains(said, progress.Message()) &&
+		(said != "" || !c.within(restartTimeout, c.learnsSince(m))) {
+		return nil
+	}
+	w := endsAt(progress.Message(), progress.Unblock())
+	w.node = node
 	return w
 }
 
@@ -335,7 +371,8 @@ func (c *cluster) followRollout() *Wait {
 	if c.removed(node) {
 		return endsAt("that Node no longer exists", readOperatorLog).behind(link)
 	}
-	return cmp.Or(cmp.Or(c.followHost(node), c.followInstaller(node), c.followDownVoter(node), c.followOperator(Install, node)).behind(link),
+	return cmp.Or(cmp.Or(c.followTransfer(node), c.followHost(node), c.followInstaller(node),
+		c.followDownVoter(node), c.followOperator(Install, node)).behind(link),
 		endsAt(link, readOperatorLog))
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
@@ -67,9 +69,14 @@ func Inspect(g *mustgather.Gathered) *Inspection {
 func (i *Inspection) diagnose(e diagnosis.Evidence) *Inspection {
 	o, s := &i.Objects, &i.Snapshot
 	e.Restoring, e.Stock, e.HandedBack = e.Restoring || i.Etcd.GrowsBack(), i.Published == nil && StockInCharge(o), HandedBack(o)
+	view := facts.NewView(s)
+	e.Transfers = map[facts.MemberID]reason.Finding{}
+	for _, m := range view.SortedMembers {
+		e.Transfers[m.ID] = membership.TransferProgress(view, m)
+	}
 	switch {
 	case s.LinksAsked:
-		e.Links, e.LinksFrom = facts.NewView(s).BrokenLinks(), "the members' probes"
+		e.Links, e.LinksFrom = view.BrokenLinks(), "the members' probes"
 	case e.HandedBack:
 		e.Links = nil
 	case StoppedIn(o), e.OperatorAway:

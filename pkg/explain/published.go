@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
@@ -38,12 +40,51 @@ func (i *Inspection) readPublished(g *mustgather.Gathered) (reading observe.Etcd
 	if c == nil || HandedBack(&g.Objects) {
 		return reading
 	}
-	// Earlier releases publish no reading.
 	err := errors.Join(json.Unmarshal([]byte(c.Data[Key]), &i.Published), json.Unmarshal([]byte(cmp.Or(c.Data[ReadingKey], "{}")), &reading))
 	if err != nil {
 		i.Published, i.Unreadable = nil, fmt.Errorf("read ConfigMap %s in %s: %w", ConfigMap, Namespace, err)
+	} else if c.Data[ReadingKey] == "" && i.Published != nil {
+		return i.Published.oldReading()
 	}
 	return reading
+}
+
+// oldReading stands in for the reading, which earlier releases do not publish.
+func (e *Explanation) oldReading() observe.Etcd {
+	id := func(text string) facts.MemberID {
+		n, _ := strconv.ParseUint(text, 16, 64) // 0 is the ID of no member.
+		return facts.MemberID(n)
+	}
+	r := observe.Etcd{MemberList: facts.Known(e.Facts.MembersKnown), Votes: map[facts.MemberID]facts.Fact{}}
+	for _, m := range e.Members {
+		p := observe.Probe{Member: id(m.MemberID), Error: string(m.Error)}
+		if m.Health == healthWords[facts.Healthy] {
+			p.Served = facts.True
+		} else if m.Health == healthWords[facts.Unhealthy] || m.Started && e.Quorum.Held.Fails() {
+			p.Served = facts.False
+		}
+		for kind, name := range alarmNames {
+			if slices.Contains(m.Alarms, name) {
+				r.Alarms = append(r.Alarms, etcdclient.Alarm{Member: p.Member, Kind: kind})
+			}
+		}
+		if m.FalseVoter {
+			r.Votes[p.Member] = facts.False
+		}
+		p.Corrupt, p.NoSpace = etcdclient.AlarmsOf(p.Member, r.Alarms)
+		member := etcdclient.Member{ID: p.Member, Name: m.Name, PeerURLs: m.PeerURLs, Learner: !m.Voting}
+		if m.Started {
+			// The document lacks the client URL, which marks a member as started.
+			member.ClientURLs = []string{""}
+		}
+		r.Members, r.Probes = append(r.Members, member), append(r.Probes, p)
+	}
+	for _, l := range e.BrokenLinks {
+		r.Links = append(r.Links, facts.Link{
+			From: id(l.FromID), To: id(l.ToID), Reaches: facts.False, Error: l.Error, Weakness: l.Weakness, FailedFor: facts.LinkBrokenAfter,
+		})
+	}
+	return r
 }
 
 // waits returns why the operator does not make each change. The document lags behind, and is not quoted if it is about

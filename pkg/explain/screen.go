@@ -30,16 +30,13 @@ func (e *Explanation) Screen() string {
 		add(0).line("")
 		add(0).say("STOPPED  ", why)
 	}
-	for i, w := range r.Waits {
-		add(2 + 4*min(i, 1)).wait(w)
-	}
-	for i, f := range r.Findings {
+	inOrder(r, func(i int, w diagnosis.Wait) { add(2 + 4*min(i, 1)).wait(w) }, func(i int, f diagnosis.Finding) {
 		if f.Evidence = nil; f.Severity != diagnosis.Info {
 			add(1 + 4*min(i, 1)).finding(f)
 		} else {
 			add(8).say(severityLabels[f.Severity], f.Message)
 		}
-	}
+	})
 	if !e.StockOperator {
 		add(4).headline(e)
 	}

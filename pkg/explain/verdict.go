@@ -26,12 +26,7 @@ func (p *page) verdict(e *Explanation) {
 	if r == nil {
 		return
 	}
-	for _, w := range r.Waits {
-		p.wait(w)
-	}
-	for _, f := range r.Findings {
-		p.finding(f)
-	}
+	inOrder(r, func(_ int, w diagnosis.Wait) { p.wait(w) }, func(_ int, f diagnosis.Finding) { p.finding(f) })
 	if len(r.NotLookedAt)+len(r.Notes) > 0 {
 		p.WriteByte('\n')
 	}
@@ -44,10 +39,31 @@ func (p *page) verdict(e *Explanation) {
 	p.WriteByte('\n')
 }
 
+// inOrder visits the chains and then the findings. In an outage, the findings come first.
+func inOrder(r *diagnosis.Report, wait func(int, diagnosis.Wait), finding func(int, diagnosis.Finding)) {
+	waits := func() {
+		for i, w := range r.Waits {
+			wait(i, w)
+		}
+	}
+	if r.Verdict == diagnosis.Down {
+		defer waits()
+	} else {
+		waits()
+	}
+	for i, f := range r.Findings {
+		finding(i, f)
+	}
+}
+
 func (p *page) wait(w diagnosis.Wait) {
 	p.WriteByte('\n')
 	if !w.Overdue {
-		p.say("ONGOING  ", w.String())
+		label := "ONGOING  "
+		if w.Age == "" && !w.Since.IsZero() {
+			label = "WAITING  "
+		}
+		p.say(label, w.String())
 		p.say("         if it lasts: ", w.Remedy)
 		return
 	}

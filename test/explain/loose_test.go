@@ -43,12 +43,19 @@ func TestOneFileIsReadByItsContent(t *testing.T) {
 	}
 	lost := strings.Repeat(`{"level":"warn","ts":"TIME","msg":"lost TCP streaming connection","remote-peer-id":"b"}`+"\n", 4) +
 		`{"level":"info","ts":"TIME","msg":"peer became active","peer-id":"b"}`
+	led := strings.Replace(statusTable, "false", "true", 1)
 	for _, test := range [][2]string{
 		{g.get(clusterOperator), `^AT RISK: EtcdMembersDegraded for node-c`},
 		{g.get(machinesAt + "c.yaml"), `^CANNOT TELL: Machine machine-c Deleting.* -> etcd's hook holds it`},
 		{`{"kind":"Node","metadata":{"name":"n","labels":{"node-role.kubernetes.io/master":""}},` +
 			`"status":{"conditions":[{"type":"Ready","status":"False","message":"why"}]}}`, `Node n is NotReady: "why"`},
 		{g.get(statusFile), `3 endpoints answer`},
+		{"$ oc get co etcd -o yaml\n---\n" + g.get(clusterOperator) + "[me@host ~]$ ", `^AT RISK: EtcdMembersDegraded for node-c`},
+		{g.get(machinesAt + "c.yaml"), `Deleting since 20\S+Z ->`},
+		{led + led, `^CANNOT TELL: 2 endpoints answer`},
+		{led + strings.ReplaceAll(led, "1:2379 | a", "3:2379 | c"), `^CANNOT TELL: 2 endpoints answer`},
+		{healthTable + strings.ReplaceAll(healthTable, "true", "false"), `^DOWN: .*no endpoint is healthy`},
+		{"| ENDPOINT | HEALTH |\n| https://192.0.2.3:2379 | false |\n", `^AT RISK: member 192.0.2.3 is down; whether etcd has quorum is not known`},
 		{statusTable, `2 endpoints answer`},
 		{statusTable + "| | | | | | | | | | alarm:NOSPACE |\n", `^DOWN: .*NOSPACE`},
 		{memberTable + healthTable, `member m3 is down`},
@@ -118,6 +125,11 @@ func TestPartsOfGathersAndOfHosts(t *testing.T) {
 			"sos_commands/logs/journalctl_--no-pager": "Jan 01 00:59:00 a kubenswrapper[7]: E0101 00:59:00.0 7 run.go:1] no config\n" +
 				"Jan 01 00:59:00 a systemd[1]: kubelet.service: Failed with result 'exit-code'.\n",
 		}, "", `AT RISK: etcd on a was stopped 1h ago -> the kubelet's last error: "no config"`},
+		{map[string]string{
+			"var/log/pods/openshift-etcd_etcd-a_1/etcd/0.log": ends("received signal; shutting down"),
+			"sos_commands/date/date":                          "Thu Jan  1 02:00:00 CET 2026",
+			"sos_commands/logs/journalctl_--no-pager":         "Jan 01 01:59:00 a kubenswrapper[7]: E0101 01:59:00.0 7 run.go:1] no config\n",
+		}, "", `Z -> the kubelet's last error: "no config"`},
 	} {
 		root := t.TempDir()
 		if err := mustgathertest.Write(root, test.files); err != nil {

@@ -1,6 +1,13 @@
 package explain
 
 import (
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/base64"
+	"encoding/json"
+	"encoding/pem"
 	"fmt"
 	"regexp"
 	"strings"
@@ -74,6 +81,14 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		`TIME E0101 01:00:00.0 1 drain_controller.go:1] error when evicting pods/"db" -n "ns": no`)
 	upgrade := status(configAt+"clusterversions/version.yaml",
 		`conditions: [{type: Progressing, status: "True", message: waiting on dns, lastTransitionTime: "`+longAgo+`"}]`)
+	rebooting := func(d time.Duration) func(*gather) {
+		return func(g *gather) {
+			const node = nodesAt + "b.yaml"
+			daemonFails(`""`)(g)
+			g.set(node, strings.NewReplacer("state: Degraded", "state: Working", "    lastTransitionTime: null\n", "").Replace(g.get(node)))
+			g.replace(node, "type: Ready", "type: Ready\n    lastTransitionTime: '"+g.at.Add(-d).Format(time.RFC3339)+"'")
+		}
+	}
 	slowDisk := func(g *gather) { g.set(logOfB, lines(`{"ts":"TIME","msg":"slow fdatasync","took":"2s"}`, 4, g.at)) }
 	for _, test := range []struct {
 		edits   edits
@@ -122,6 +137,13 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 			`member node-b is down.* -> its Node is NotReady: "no PLEG"; one more failure`},
 
 		{nil, changes{degraded("ADegraded: list: no cached client\nBDegraded: no cached client")}, `the operator cannot reach etcd, although`},
+		{nil, changes{degraded("DefragControllerDegraded: failed to defragment member node-b: context deadline exceeded")}, `^AT RISK: DefragControllerDegraded for node-b`},
+		{nil, changes{degraded("ADegraded: no SAN for node 198.51.100.2 or for node fd00::2 in etcd-serving-ca-3, etcd-peer-node-b-3")}, `^AT RISK: ADegraded: `},
+		{nil, changes{degraded("ADegraded: missing secrets: etcd-serving-metrics-node-x")}, `about node-x, which no longer exists`},
+		{edits{deleted, ft.HostDead(ft.C, time.Hour)}, nil, `^AT RISK: member node-c is down; Machine machine-c Deleting for 5h -> no replacement`},
+		{append(successor("Failed"), ft.HostDead(ft.C, time.Hour)), nil, `node-c is down; .* -> replacement machine-d is Failed`},
+		{edits{ft.Cordoned(ft.B), ft.HostDead(ft.B, 5*time.Minute)}, changes{rebooting(5 * time.Minute)}, `^HEALTHY: node node-b updating[^>]*$`},
+		{edits{ft.Cordoned(ft.B), ft.HostDead(ft.B, time.Hour)}, changes{rebooting(time.Hour)}, `^AT RISK: .*its Node is NotReady`},
 		{nil, changes{degraded("GuardControllerDegraded: Missing operand on node old-1")}, `about old-1, which no longer exists`},
 		{nil, changes{degraded("EtcdDiskSlowDegraded: slow"), func(g *gather) {
 			g.replace(etcdResource, "conditions:\n", "conditions:\n  - {type: EtcdDiskSlow, status: 'True'}\n")
@@ -175,6 +197,66 @@ func TestThePageShowsMachinesAndTheChain(t *testing.T) {
 	for _, want := range []string{"<h2>Machines</h2>", "<li>Machine machine-c Deleting</li>", "<q>&lt;b&gt;</q>"} {
 		if !strings.Contains(page, want) || strings.Contains(page, "takeover") {
 			t.Errorf("want %s in %s", want, page)
+		}
+	}
+}
+
+func TestOnlyTheMachinesOwnCSRIsApproved(t *testing.T) {
+	g := stockGather(t, ft.Deleting(ft.C), ft.NewMachine(ft.D), ft.Machine(ft.D, func(m *facts.Machine) { m.Phase = "Provisioned" }))
+	for _, row := range [][3]string{{"a", "worker-7", "!certificate approve"}, {"z", "machine-d", "certificate approve z"}} {
+		request, err := x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{Subject: pkix.Name{CommonName: "system:node:" + row[1]}},
+			ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		g.set("cluster-scoped-resources/certificates.k8s.io/certificatesigningrequests/"+row[0]+".yaml",
+			fmt.Sprintf("metadata: {name: %s}\nspec: {signerName: kubernetes.io/kube-apiserver-client-kubelet, request: %s}\n",
+				row[0], base64.StdEncoding.EncodeToString(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE REQUEST", Bytes: request}))))
+		g.says("", "of "+row[1]+" is pending", row[2])
+	}
+}
+
+func TestNoMachineIsAdvisedThatCannotHelp(t *testing.T) {
+	stockGather(t, ft.Deleting(ft.C), ft.NewMachine(ft.D), ft.Machine(ft.D, func(m *facts.Machine) { m.Phase = "Failed" }), ft.NewMachine(ft.E)).
+		says("", "replacement machine-e", "machine-d is Failed", "!create another")
+	g := stockGather(t, ft.Deleting(ft.C), ft.HostDead(ft.A, time.Hour), ft.HostDead(ft.B, time.Hour))
+	g.says("DOWN", "get etcd working first", "!create a control-plane Machine")
+	if text, _ := g.run("explain", "--from-dir"); !strings.HasPrefix(text, firstLine(t, text)+"\n\nOUTAGE") {
+		t.Error(text)
+	}
+}
+
+func TestADocumentWithoutAReadingGivesAVerdict(t *testing.T) {
+	for want, edits := range map[string][]ft.Edit{
+		"HEALTHY: 3 of 3":                nil,
+		"AT RISK: member node-b is down": {ft.Unhealthy(ft.B, time.Hour)},
+		"AT RISK: " + brokenLink:         {ft.Cut(ft.B, ft.C)},
+		"DOWN: etcd accepts no writes":   {ft.Member(ft.B, func(m *facts.Member) { m.NoSpace = facts.True })},
+	} {
+		g := ourGather(t)
+		g.publish(edits...)
+		g.replace(configMaps, "reading.v1.json", "other")
+		g.remove("etcd_info")
+		g.says(want)
+	}
+}
+
+func TestALearnersProgressIsOnTheFirstScreen(t *testing.T) {
+	for want, transfer := range map[string]facts.Transfer{"6000 MB received": {ReceivedBytes: 6e9}, "has received the database, 8000 MB": {StoredBytes: 8e9}} {
+		edits := []ft.Edit{ft.DeletingSince(ft.C, ft.Epoch), ft.Learner(ft.D), ft.Unhealthy(ft.D, time.Hour),
+			ft.Member(ft.D, func(m *facts.Member) { m.Transfer, m.AppliedIndex, m.StalledFor = transfer, 0, 0 })}
+		g := ourGather(t, edits...)
+		line, _ := json.Marshal(map[string]any{"transfer": transfer})
+		g.set(configMaps, strings.ReplaceAll(g.get(configMaps), "etcd-members", "other"))
+		g.addConfigMap("etcd-members", "d", string(line))
+		if transfer.Receiving() {
+			g.says("HEALTHY", want, "!LearnerStuck")
+		}
+		g.publish(edits...)
+		text, _ := g.run("explain", "--from-dir")
+		if !strings.Contains(firstLine(t, text), want) || !strings.Contains(text, "what to do: wait") ||
+			regexp.MustCompile(`LearnerStuck|oc\s+delete|start\s+over|member\s+remove`).MatchString(text) {
+			t.Error(text)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -88,6 +89,7 @@ func Health(output []byte) ([]HealthRow, error) {
 		} else {
 			row.Error = match[3]
 		}
+		health = slices.DeleteFunc(health, func(earlier HealthRow) bool { return earlier.Endpoint == row.Endpoint })
 		health, err = append(health, row), nil
 	}
 	return health, err

@@ -14,18 +14,27 @@ import (
 const unknownLeader = math.MaxUint64
 
 // tableRows returns the rows, by column, of the tables of `-w table` that have a certain column.
+// Of a command that was run again, the last answer counts.
 func tableRows(output []byte, column string) (all []map[string]string) {
 	var head []string
+	earlier := 0
 	for line := range strings.Lines(string(output)) {
 		cells := strings.Split(line, "|")
 		for i := range cells {
 			cells[i] = strings.TrimSpace(cells[i])
 		}
 		if slices.Contains(cells, "ENDPOINT") || slices.Contains(cells, "PEER ADDRS") {
-			head = cells
+			head, earlier = cells, len(all)
 		} else if len(cells) == len(head) && slices.Contains(head, column) {
 			// A long cell continues in the next line, whose first cell is empty.
 			if cells[1] != "" || len(all) == 0 {
+				switch i := slices.IndexFunc(all, func(row map[string]string) bool { return row[head[1]] == cells[1] }); {
+				case i >= 0 && i < earlier && column != "HEALTH":
+					// A former leader or member may have no row now.
+					all, earlier = all[earlier:], 0
+				case i >= 0:
+					all = slices.Delete(all, i, i+1)
+				}
 				all = append(all, map[string]string{})
 			}
 			for i, name := range head {

@@ -22,6 +22,8 @@ import (
 
 var (
 	kindField = regexp.MustCompile(`(?m)^(?:kind: |\s*"kind": "|\{.*?"kind": ?")(\w+)|^items:`)
+	// prompt matches the lines of a shell that are pasted with the output of its commands.
+	prompt = regexp.MustCompile(`(?m)^(?:(?:(?:[\w\[(~].*)?[$#%>❯] +)?(?:oc|kubectl|omc|omg|cat) .*|(?:\$|[\w\[].*[$#]) ?)$`)
 	// ofSidecar matches the logs of the other containers in etcd's pod. They have etcd's format.
 	ofSidecar = regexp.MustCompile(`(^|[/_-])(etcd-(rev|readyz|metrics|health-monitor|backup-server|operator)|etcdctl)[/._-]`)
 	// looseParts are the parts of the objects that are read by themselves, by namespace and kind.
@@ -116,7 +118,17 @@ func (c *collector) addObjects(g *candidate, at location, in io.Reader) error {
 	if c.objectBytes += len(text); len(text) == 4*maxYAMLBytes || c.objectBytes > maxObjectBytes {
 		return errors.New("it is too large for a file outside a gather; use `oc adm inspect`")
 	}
-	objects, listed, err := split("", bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")))
+	for _, output := range prompt.Split(strings.ReplaceAll(string(text), "\r\n", "\n"), -1) {
+		if strings.TrimSpace(output) != "" {
+			err = errors.Join(err, g.addOutput(at, []byte(strings.TrimLeft(output, "\n"))))
+		}
+	}
+	return err
+}
+
+// addOutput adds the objects that one command has printed.
+func (g *candidate) addOutput(at location, text []byte) error {
+	objects, listed, err := split("", text)
 	for _, object := range objects {
 		var o metav1.PartialObjectMetadata
 		if err := json.Unmarshal(object, &o); err != nil {
