@@ -2,6 +2,7 @@ package explain
 
 import (
 	"cmp"
+	"encoding/json"
 	"slices"
 	"strings"
 
@@ -68,7 +69,13 @@ func Diagnose(evidence diagnosis.Evidence, seen *observe.Observation) *diagnosis
 //
 // Deprecated: use Inspect.
 func (e *Explanation) Diagnose(evidence diagnosis.Evidence, o *observe.Objects) {
-	e.Diagnosis = Inspect(&mustgather.Gathered{At: evidence.At, Objects: *o, Etcd: evidence.Reading(), Evidence: evidence}).Diagnosis
+	// The document always encodes.
+	document, _ := json.Marshal(e)
+	published := corev1.ConfigMap{Data: map[string]string{Key: string(document)}}
+	published.Name = ConfigMap
+	e.Diagnosis = Inspect(&mustgather.Gathered{
+		At: evidence.At, Began: evidence.At, Objects: *o, Etcd: evidence.Reading(), Evidence: evidence, ConfigMaps: []corev1.ConfigMap{published},
+	}).Diagnosis
 }
 
 // Current reports whether the operator keeps the document up to date, as far as is known.
