@@ -19,6 +19,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/internal/database"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
+	"github.com/openshift/cluster-etcd-operator/internal/progress"
 )
 
 // minPage divides the size of every database. What a snapshot has beyond whole pages is the hash that etcd appends.
@@ -158,7 +159,7 @@ func checkHash(ctx context.Context, path string) (File, error) {
 	if len(appended) != 0 && len(appended) != sha256.Size {
 		return File{}, errors.New("the snapshot is truncated: it was cut off or converted as text")
 	}
-	if _, err = io.CopyN(sum, file, info.Size()-int64(len(appended))); err == nil {
+	if _, err = io.CopyN(io.MultiWriter(sum, progress.PulseOf(ctx)), file, info.Size()-int64(len(appended))); err == nil {
 		_, err = io.ReadFull(file, appended)
 	}
 	if err != nil {

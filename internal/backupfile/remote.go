@@ -45,7 +45,7 @@ type request struct {
 // reply is one line of the answer. The last has End.
 type reply struct {
 	Record *keyspace.Record `json:"record,omitempty"`
-	// Read counts the changes so far. It is sent each second, so that a host that hangs can be told from one that works.
+	// Read counts the changes so far. It is sent each second in which the scan has moved, so a host whose disk hangs falls silent.
 	Read    int64    `json:"read,omitempty"`
 	End     *Scanned `json:"end,omitempty"`
 	Ticks   []byte   `json:"ticks,omitempty"`
@@ -67,7 +67,7 @@ func SendChanges(ctx context.Context, to io.Writer, root, text string) error {
 	defer cancel()
 	var writing sync.Mutex
 	out := json.NewEncoder(compressed)
-	step := progress.Start(0, time.Second, func(done int64) {
+	ctx, step := progress.WhileMoving(ctx, func(done int64) {
 		writing.Lock()
 		defer writing.Unlock()
 		if cmp.Or(out.Encode(reply{Read: done}), compressed.Flush()) != nil {

@@ -181,6 +181,7 @@ func (x *extraction) save(name, source string, from io.Reader) error {
 	step := progress.Count(x.options.Progress, "MiB unpacked")
 	defer step.Stop()
 	for range maxUnpacked / piece {
+		progress.PulseOf(x.ctx).Beat()
 		if err = x.ctx.Err(); err == nil && x.options.CheckSpace != nil {
 			// The disk is shared with etcd, whose syncs would wait behind a pile of unwritten pages.
 			err = cmp.Or(to.Sync(), x.options.CheckSpace(piece))

@@ -16,6 +16,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/openshift/cluster-etcd-operator/internal/database"
+	"github.com/openshift/cluster-etcd-operator/internal/progress"
 )
 
 // ErrDiffers means that the journal contradicts a backup, itself or etcd's hash.
@@ -235,6 +236,7 @@ func read(ctx context.Context, s Segment, visit func(Revision, time.Time, Tick) 
 		if u.Wait(); cmp.Or(ctx.Err(), u.err) != nil {
 			return cmp.Or(ctx.Err(), u.err)
 		}
+		progress.PulseOf(ctx).Beat()
 		err = parse(u.content, func(r Revision) error {
 			if last++; r.Number != last || len(r.Rows) == 0 {
 				return fmt.Errorf("%w: it lacks revision %d", ErrDamaged, last)
