@@ -224,6 +224,44 @@ func TestWhatWasMadeAgainIsNotHarmed(t *testing.T) {
 	s.wants(s.commands("deleted")[0], 0, "tea: old", "first values.*prices in shop .a later one has --revision 10")
 }
 
+func TestOnlyACurrentJournalIsTrustedWithOwnersAndReplacing(t *testing.T) {
+	for _, current := range []bool{false, true} {
+		s := newShop(t)
+		owners, advice := []string{"!ownerReferences:", "without their owners.*Widget/blue"}, []string{"oc edit", "!oc replace"}
+		if current {
+			s.Now = time.Now().Add(-time.Minute)
+			s.Record()
+			owners, advice = []string{"ownerReferences:", "name: blue", "!WARNING"}, []string{"load them with `oc replace`"}
+		}
+		s.namespace("")
+		s.add("secrets/shop/login", "Secret", ownedBy("Widget", "blue"), "")
+		s.add("serviceaccounts/shop/default", "ServiceAccount", "", "imagePullSecrets: [{name: mine}]")
+		s.Pass(1)
+		s.wants("recover --at latest -n shop secret/login", 0, owners...)
+		s.wants("recover --at latest -n shop", 0, advice...)
+		s.wants("recover -n shop --from "+s.BackUp(), 0, "oc edit", "!oc replace")
+	}
+}
+
+func TestDeletionsWithoutAPauseFormBoundedGroups(t *testing.T) {
+	for _, c := range []struct{ tenants, deletions, groups int }{{18, 18, 3}, {1, 18, 1}, {2, 70, 2}} {
+		s := newShop(t)
+		for i := range c.deletions {
+			role := fmt.Sprintf("roles/n%d/r%d", i%c.tenants, i)
+			s.add(role, "Role", "", "")
+			s.remove(2, role)
+		}
+		commands, printed := s.commands("deleted"), 0
+		for _, command := range commands {
+			_, out, _ := runAmong(t, nil, strings.Fields(command)...)
+			printed += strings.Count(out, "kind: Role")
+		}
+		if len(commands) != c.groups || printed != c.deletions {
+			t.Errorf("%+v: %d groups bring back %d objects", c, len(commands), printed)
+		}
+	}
+}
+
 // awkward returns specs of nearly the size that etcd accepts. Those of two versions differ throughout.
 func awkward(version string) map[string]string {
 	nest := func(depth int, inner string) string {

@@ -98,8 +98,13 @@ func (r *recovery) noteMetadata(k keyspace.Key, o *object) {
 		r.note("These lost their owner references, with which the garbage collector would delete them", r.name(k))
 	}
 	if comesWithNamespace(k) {
+		// Only a current journal knows what the cluster gives to the new ones.
+		remedy := "print them by name, load them with `oc replace`"
+		if r.end == nil || r.endIsOld {
+			remedy = "copy your changes into them with `oc edit`"
+		}
 		r.note("WARNING: the cluster makes these with the namespace, so `oc create` may find that they exist. "+
-			"Then print them by name, load them with `oc replace`, and delete the pods that use them", r.name(k))
+			"Then "+remedy+", and delete the pods that use them", r.name(k))
 	}
 	var managers []string
 	for _, entry := range o.items("metadata", "managedFields") {

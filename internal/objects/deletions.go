@@ -14,6 +14,8 @@ import (
 const (
 	// maxPause is the longest time between two deletions of one command. etcd does not know who has asked for them.
 	maxPause = 2500 * time.Millisecond
+	// A wave spreads to further namespaces for maxSpread, and grows for maxWave. A busy cluster may never pause.
+	maxSpread, maxWave = 10 * time.Second, 2 * time.Minute
 	// maxCollectionDelay is how long after its owner the garbage collector is taken to delete an object.
 	maxCollectionDelay = 10 * time.Minute
 )
@@ -40,6 +42,14 @@ type wave struct {
 	// It began between since and time, which are zero if it was under way in the backup. It paused at paused, and had its
 	// last step at ended.
 	since, time, paused, ended time.Time
+	// namespaces has those of its roots. The empty one stands for cluster-scoped objects.
+	namespaces []string
+}
+
+// admits reports whether a deletion without a known cause may be of the same command.
+func (w *wave) admits(k keyspace.Key, at time.Time) bool {
+	age := at.Sub(w.time)
+	return at.Sub(w.paused).Abs() <= maxPause && (age <= maxSpread || age <= maxWave && slices.Contains(w.namespaces, k.Namespace))
 }
 
 // deletions groups the steps that a scan reports.
@@ -106,7 +116,7 @@ func (d *deletions) newRemoval(k keyspace.Key, step keyspace.Record) *removal {
 	switch cause = cmp.Or(cause, d.ownerOf(k, step)); {
 	case cause != nil:
 		r.wave, r.root = cause.wave, cause.root
-	case !r.routine && d.open != nil && step.Time.Sub(d.open.paused).Abs() <= maxPause:
+	case !r.routine && d.open != nil && d.open.admits(k, step.Time):
 		r.wave, d.open.last = d.open, r.root
 	default:
 		r.wave = &wave{run: d.run, backup: d.backup, first: r.root, last: r.root, since: step.Since, time: step.Time, paused: step.Time}
@@ -116,6 +126,9 @@ func (d *deletions) newRemoval(k keyspace.Key, step keyspace.Record) *removal {
 	}
 	if !r.routine && step.Time.Sub(r.wave.paused) <= maxPause {
 		r.wave.paused = step.Time
+	}
+	if cause == nil && !slices.Contains(r.wave.namespaces, k.Namespace) {
+		r.wave.namespaces = append(r.wave.namespaces, k.Namespace)
 	}
 	r.wave.removals = append(r.wave.removals, r)
 	return r

@@ -63,11 +63,10 @@ func (r *recovery) replaced(k keyspace.Key, o *object) *object {
 // cleanForReplace gives an old object what the cluster has given to the live one.
 func (r *recovery) cleanForReplace(k keyspace.Key, o, live *object) {
 	r.forReplace++
-	r.note("These exist, so they are printed for `oc replace -f FILE`, with their present owners and bindings. "+
+	r.note("These exist, so they are printed for `oc replace -f FILE`, with their present bindings. "+
 		"To create one anew, delete it first, and then run this command again", r.name(k))
 	if r.endIsOld {
-		r.note("WARNING: the journal is not current, so check that these and their owners still exist. "+
-			"The garbage collector deletes an object whose ownerReferences are outdated", r.name(k))
+		r.note("WARNING: the journal is not current, so check that these still exist", r.name(k))
 	}
 	for _, name := range assigned[k.Type] {
 		o.copyFrom(live, "spec", name)
@@ -115,8 +114,21 @@ func (r *recovery) cleanForReplace(k keyspace.Key, o, live *object) {
 	r.noteUserIDs(k, o)
 	// `oc replace` would fill it with the whole object, and the next apply would then delete what its manifest lacks.
 	delete(o.section("metadata", "annotations"), lastApplied)
-	o.copyFrom(live, "metadata", "ownerReferences")
 	o.copyFrom(live, "metadata", "finalizers")
+	r.keepOwners(k, o, live)
+}
+
+// keepOwners copies the owners only if they are current. A lost reference can be put back, but an outdated one has the
+// garbage collector delete the object, whether that is created or replaced.
+func (r *recovery) keepOwners(k keyspace.Key, o, live *object) {
+	if !r.endIsOld {
+		o.copyFrom(live, "metadata", "ownerReferences")
+		return
+	}
+	for _, owner := range live.items("metadata", "ownerReferences") {
+		r.noteWith("WARNING: these are printed without their owners, which may be gone by now. "+
+			"Before `oc replace`, copy metadata.ownerReferences from `oc get -o yaml`", k, keyspace.Printable(wrap(owner).text("kind")+"/"+wrap(owner).text("name")))
+	}
 }
 
 // copyFrom gives a field the value that it has in another object, or removes it.

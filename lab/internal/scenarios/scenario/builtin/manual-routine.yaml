@@ -80,7 +80,6 @@ steps:
       oc etcd recover --from backup --namespace shop deployment/web | grep 'kind: Deployment'
       oc etcd recover --from backup --namespace shop --secrets > shop.yaml
       oc create -f shop.yaml
-      oc etcd recover --from backup --namespace shop configmap/prices | oc replace -f -
       oc get -n shop configmap/prices secret/till deployment/web
     within: 1m
 # A Machine is replaced by hand. The guard says why drains wait meanwhile.
