@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -49,11 +50,12 @@ func (c Config) removeUnfinishedCopies() bool {
 // newWAL is what etcd allocates for its WAL at the first start: the first file, and the next one.
 const newWAL = 128 << 20
 
-// roomToJoin returns the free space on the data disk, and what a new member takes. Both are 0 if the disk cannot be read.
+// roomToJoin returns the free space on the data disk, and what a new member takes.
 func (c Config) roomToJoin(ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList) (free, need int64) {
 	free, err := files.Free(c.DataDirectory)
 	if err != nil {
-		return 0, 0
+		// The start creates the directory, or reports why it cannot.
+		free = math.MaxInt64
 	}
 	// Without an answer the size counts as 0. The leader then finds the disk full, which is reported too.
 	status, _ := statusOfWitness(ctx, client, list)
