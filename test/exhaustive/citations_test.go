@@ -33,6 +33,8 @@ var neverCited = map[string]string{
 	"AlarmOfRemovedMember":   "a world has only alarms of its members; the tables of pkg/decide test it",
 	"MemberOfAnotherCluster": "a world has one cluster; the tables of pkg/decide test it",
 
+	"ReceivingSnapshot": byTransfer, "LearnerOpensDatabase": byTransfer,
+
 	"R4.10":               byMigration,
 	"MachineMigrating":    byMigration,
 	"WaitingForMigration": byMigration,
@@ -68,6 +70,8 @@ var neverCited = map[string]string{
 }
 
 const byRollouts = "no API server of a world rolls out; the model and the tables of pkg/decide test it"
+
+const byTransfer = "no host of a world reports a snapshot; the tables of pkg/decide test it"
 
 const byMigration = "no Machine of a world migrates; the model and the tables of pkg/decide test it"
 
