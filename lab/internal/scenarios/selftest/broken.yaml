@@ -710,17 +710,17 @@
   rule: R9.1
   about: the diagnosis ignores etcd's logs
   changes:
-  - function: pkg/explain.diagnose
+  - function: pkg/explain.Inspection.diagnose
     begin: e.Logs = nil
   breaks: want "AtRisk FrequentElections"
 - scenario: gathers-of-normal-work
   rule: R9.1
   about: the diagnosis takes a healthy member to be down
   changes:
-  - function: pkg/explain.diagnose
+  - function: pkg/explain.Inspection.diagnose
     begin: |
-      if len(seen.Etcd.Probes) > 0 {
-        seen.Etcd.Probes[0].Served, seen.Etcd.Probes[0].Error = facts.False, "context deadline exceeded"
+      if len(i.Etcd.Probes) > 0 {
+        i.Etcd.Probes[0].Served, i.Etcd.Probes[0].Error = facts.False, "context deadline exceeded"
       }
   breaks: want "Healthy"
 - scenario: restore-from-the-bucket
