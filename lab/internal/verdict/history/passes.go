@@ -178,6 +178,8 @@ type PassNode struct {
 	Addresses          []string
 	Etcd               struct {
 		Present, ContainerRunning, ContainerReady, Ready Fact
+		// Cause is what the host itself says.
+		Cause string
 	}
 }
 

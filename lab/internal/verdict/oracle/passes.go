@@ -228,8 +228,11 @@ func (p *passJudge) restUnknown() string {
 			return "that voter " + m.Name + " is well"
 		}
 	}
+	pod := p.node(d.Node).Etcd
+	waits := history.True(pod.ContainerRunning) && history.False(pod.ContainerReady) ||
+		pod.Cause == "WaitingToBeAdded" && !history.True(pod.ContainerReady)
 	switch {
-	case d.Action == history.AddLearner && !(history.True(p.node(d.Node).Ready) && history.True(p.node(d.Node).Etcd.ContainerRunning) && history.False(p.node(d.Node).Etcd.ContainerReady)):
+	case d.Action == history.AddLearner && !(history.True(p.node(d.Node).Ready) && waits):
 		return "that the etcd of node " + d.Node + " waits to join"
 	case d.Action == history.PromoteLearner && !history.True(p.Snapshot.GuardList):
 		return "the guards"
