@@ -9,6 +9,8 @@ resources=/etc/kubernetes/static-pod-resources
 work=$resources/etcd-rebuild
 # It names the snapshot with which this script began on this host.
 marker=$resources/etcd-host/rebuilt-from
+# It exists while the files of static pods are only those that this script has unpacked.
+unpacked=$resources/etcd-host/rebuild-unpacked
 pods=(kube-apiserver kube-controller-manager kube-scheduler)
 
 fail() {
@@ -32,6 +34,7 @@ start() { cat >"$manifests/.$1" && mv "$manifests/.$1" "$manifests/$1"; }
 clean_up() {
 	rm -rf "$manifests/etcd-rebuild-pod.yaml" "$work"
 	has_data || rm -rf "$manifests/etcd-pod.yaml" "$resources"/{kube-*,etcd-certs,etcd-pod-*,etcd-offsite} /var/lib/etcd/revision.json
+	rm -f "$unpacked"
 }
 
 ((EUID == 0)) || fail "run this as root"
@@ -43,6 +46,9 @@ began=$(cat "$marker" 2>/dev/null || true)
 if [[ $began != "$snapshot" ]] && has_data || { [[ -z $began ]] && any "$manifests/etcd-pod.yaml"; } ||
 	{ ! has_data && any "$manifests/kube-apiserver-pod.yaml"; }; then
 	fail "nothing was changed: this host already belongs to a cluster; use cluster-restore.sh here, or take a new host"
+fi
+if ! has_data && [[ ! -e $unpacked ]] && any "$resources"/{kube-apiserver,etcd}-pod-*; then
+	fail "nothing was changed: $resources has a cluster's files, and perhaps its last encryption keys; use cluster-restore.sh here, or move kube-* and etcd-pod-* away from there"
 fi
 address=$(tr -d '[:space:]' <"$here/address")
 addresses=$(hostname -I)
@@ -60,6 +66,7 @@ if ! has_data; then
 	clean_up
 	mkdir -p "$manifests" "${marker%/*}"
 	echo "$snapshot" >"$marker"
+	: >"$unpacked"
 	tar -C /etc/kubernetes -xzf "${archives[0]}"
 	# A kubelet does not run a pod again that has ended.
 	sed "s/ATTEMPT/$(date +%s)/" "$work/pod.yaml" | start etcd-rebuild-pod.yaml
@@ -73,6 +80,7 @@ if ! has_data; then
 	/usr/local/bin/cluster-restore.sh "$@" "$here"
 	has_data || exit 0
 fi
+rm -f "$unpacked"
 
 for pod in "${pods[@]}"; do
 	for manifest in "$resources/$pod"-pod-*/"$pod-pod.yaml"; do
