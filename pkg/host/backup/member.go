@@ -117,8 +117,8 @@ func (c Config) askPatiently(ctx context.Context, client *etcdclient.Client) sou
 	if from.silence == nil || !client.Activity(ctx, c.Endpoint).Defragmenting {
 		return from
 	}
-	fmt.Fprintf(c.Log, "etcd is defragmenting its database; waiting for at most %s\n", patience)
-	for began := time.Now(); !from.Current.Holds() && ctx.Err() == nil && time.Since(began) < patience; {
+	fmt.Fprintf(c.Log, "etcd is defragmenting its database; waiting for at most %s\n", snapshotTimeout)
+	for began := time.Now(); !from.Current.Holds() && ctx.Err() == nil && time.Since(began) < snapshotTimeout; {
 		time.Sleep(time.Second)
 		from = c.ask(ctx, client)
 	}

@@ -29,9 +29,9 @@ import (
 const (
 	// unfinished begins the name of a folder with files that do not count yet, or no more.
 	unfinished = ".etcd-backup-"
-	// patience is how long a member may take for its database, beyond a slow disk's time. Until then
+	// snapshotTimeout is how long a member may take for its database, beyond a slow disk's time. Until then
 	// it cannot use the space of what is deleted.
-	patience = 15 * time.Minute
+	snapshotTimeout = 15 * time.Minute
 	// piece is how much is written before it is brought to the disk. Etcd's own writes would wait for much more at once.
 	piece = 8 << 20
 	// large is the size of a database that takes long enough to verify for that to be announced.
@@ -193,7 +193,7 @@ func (t *taking) saveResources(context.Context) error {
 }
 
 func (t *taking) saveDatabase(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, patience+facts.SlowReadTime(t.from.database))
+	ctx, cancel := context.WithTimeout(ctx, snapshotTimeout+facts.SlowReadTime(t.from.database))
 	defer cancel()
 	saved := progress.Bytes(t.Log, "saving the database", t.from.database)
 	defer saved.Stop()

@@ -22,9 +22,9 @@ import (
 const (
 	// trialFolder, beside the backups, has the data of a trial restore.
 	trialFolder = ".trial-restore"
-	// trialPatience is how long a small one may take, and checkDuringTrial the time between two questions whether it may go on.
-	trialPatience    = 30 * time.Minute
-	checkDuringTrial = 10 * time.Second
+	// testRestoreTimeout is how long a small one may take, and checkDuringTrial the time between two questions whether it may go on.
+	testRestoreTimeout = 30 * time.Minute
+	checkDuringTrial   = 10 * time.Second
 	// mostEarlier is how many earlier test restores a host remembers.
 	mostEarlier = 100
 )
@@ -94,7 +94,7 @@ func (c Config) restoreAside(ctx context.Context, from source, b Backup, work st
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	// The backup is verified, copied, opened and hashed.
-	timeout := trialPatience + 4*facts.SlowReadTime(from.database)
+	timeout := testRestoreTimeout + 4*facts.SlowReadTime(from.database)
 	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("it timed out after %s", timeout))
 	defer cancel()
 	go func() {

@@ -73,14 +73,14 @@ func TestThePlanOfAnUndoIsAboutItsArchive(t *testing.T) {
 	}
 }
 
-func TestPatienceGrowsWithTheDatabase(t *testing.T) {
+func TestTheTimeoutGrowsWithTheDatabase(t *testing.T) {
 	data := t.TempDir()
 	if err := os.CopyFS(data, fstest.MapFS{"member/snap/db": {}}); err != nil {
 		t.Fatal(err)
 	}
 	for size, want := range map[int64]time.Duration{0: 30 * time.Minute, 600 << 20: 34 * time.Minute} {
-		if err := os.Truncate(start.DatabaseIn(data), size); err != nil || patienceFor(data) != want {
-			t.Errorf("%d bytes get %s: %v", size, patienceFor(data), err)
+		if err := os.Truncate(start.DatabaseIn(data), size); err != nil || serveTimeoutFor(data) != want {
+			t.Errorf("%d bytes get %s: %v", size, serveTimeoutFor(data), err)
 		}
 	}
 }

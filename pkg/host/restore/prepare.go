@@ -21,8 +21,8 @@ import (
 
 const (
 	margin = decide.Margin
-	// patience is how long etcd may take for a small database.
-	patience = 30 * time.Minute
+	// serveTimeout is how long etcd may take for a small database.
+	serveTimeout = 30 * time.Minute
 	// maxLearners is as in the pod. etcd refuses data that have more learners.
 	maxLearners = "8"
 )
@@ -120,17 +120,17 @@ func (r *restoring) serve(ctx context.Context, data string, while func(ctx conte
 			"--client-cert-auth", "--trusted-ca-file=" + r.TLS.Authorities, "--cert-file=" + r.TLS.Certificate, "--key-file=" + r.TLS.Key,
 			"--peer-client-cert-auth", "--peer-trusted-ca-file=" + r.TLS.Authorities, "--peer-cert-file=" + r.TLS.Certificate, "--peer-key-file=" + r.TLS.Key,
 		}, flags...),
-		Data: data, Patience: patienceFor(data), Log: io.Discard, While: while,
+		Data: data, Patience: serveTimeoutFor(data), Log: io.Discard, While: while,
 	})
 }
 
-// patienceFor allows for several passes of a slow disk over the database. etcd reports one that cannot be read.
-func patienceFor(data string) time.Duration {
+// serveTimeoutFor allows for several passes of a slow disk over the database. etcd reports one that cannot be read.
+func serveTimeoutFor(data string) time.Duration {
 	info, err := os.Stat(start.DatabaseIn(data))
 	if err != nil {
-		return patience
+		return serveTimeout
 	}
-	return patience + 4*facts.SlowReadTime(info.Size())
+	return serveTimeout + 4*facts.SlowReadTime(info.Size())
 }
 
 func (r *restoring) program(name string) string { return filepath.Join(r.HostFolder, "bin", name) }

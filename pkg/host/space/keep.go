@@ -20,8 +20,8 @@ const (
 	// hurry is the time between two checks while etcd is full, and turnInterval while hosts free space.
 	hurry        = 5 * time.Second
 	turnInterval = 2 * time.Second
-	// patience is how long a member may write its database anew, at least.
-	patience = 15 * time.Minute
+	// defragTimeout is how long a member may write its database anew, at least.
+	defragTimeout = 15 * time.Minute
 	// rest is the time after a defragmentation that failed. Each attempt stalls the member, and may fill its disk.
 	rest = 5 * time.Minute
 	// flushes is how often a compaction request is repeated. That deletes nothing more, but forces a commit: bbolt counts
@@ -203,7 +203,7 @@ func (k *keeper) defragment(ctx context.Context, list *etcdclient.MemberList, le
 	}
 	// A member that gives no status will not defragment either.
 	_, status, _ := k.client.Status(ctx, k.endpoint)
-	ctx, cancel := context.WithTimeout(ctx, max(patience, etcdclient.DatabaseTimeout(status.DatabaseBytes)))
+	ctx, cancel := context.WithTimeout(ctx, max(defragTimeout, etcdclient.DatabaseTimeout(status.DatabaseBytes)))
 	defer cancel()
 	err := k.client.Defragment(ctx, change)
 	if err == nil || errors.Is(err, etcdclient.ErrDatabaseBeingRead) || errors.Is(err, etcdclient.ErrSetChanged) {

@@ -20,9 +20,9 @@ func TestTheKubeletLetsADefragmentationEnd(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range pod.Spec.Containers {
-		if p := c.LivenessProbe; c.Name == "etcd" && time.Duration(p.PeriodSeconds*p.FailureThreshold)*time.Second >= patience {
+		if p := c.LivenessProbe; c.Name == "etcd" && time.Duration(p.PeriodSeconds*p.FailureThreshold)*time.Second >= defragTimeout {
 			return
 		}
 	}
-	t.Errorf("the liveness probe of etcd fails before %s", patience)
+	t.Errorf("the liveness probe of etcd fails before %s", defragTimeout)
 }

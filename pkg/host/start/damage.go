@@ -71,7 +71,7 @@ func (c Config) inspect(ctx context.Context, client *etcdclient.Client, s Situat
 	spare := s.List != nil && othersAreQuorum(*s.List, s.Data.Member)
 	unverified := Checks{SkipInitial: true, CompareLater: true}
 	if spare {
-		status, err := statusOfWitness(ctx, client, *s.List)
+		status, err := statusOfAnyVoter(ctx, client, *s.List)
 		unverified.SkipInitial = err != nil || status.IsLarge()
 	}
 	// The WAL is read last: the previous etcd may still be writing, and both other numbers must not be newer.

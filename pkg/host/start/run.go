@@ -29,6 +29,8 @@ const (
 	// pause is how long a member waits before it decides anew, and patience how long before it reports that it has lost its data.
 	pause    = time.Second
 	patience = 20 * time.Second
+	// The operator usually adds a member within addWindow, so a new host asks every addInterval until then.
+	addInterval, addWindow = 200 * time.Millisecond, 20 * time.Second
 )
 
 // Config says which member starts, and how.
@@ -126,9 +128,8 @@ func (c Config) run(ctx context.Context) error {
 				return err
 			}
 		default:
-			if d.Code == facts.HostWaitsToBeAdded && c.Now().Sub(began) < patience {
-				// The operator usually adds the member within seconds.
-				time.Sleep(pause / 5)
+			if d.Code == facts.HostWaitsToBeAdded && c.Now().Sub(began) < addWindow {
+				time.Sleep(addInterval)
 				continue
 			}
 			rest(ctx)

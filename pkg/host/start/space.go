@@ -7,6 +7,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -57,17 +58,21 @@ func (c Config) roomToJoin(ctx context.Context, client *etcdclient.Client, list 
 		// The start creates the directory, or reports why it cannot.
 		free = math.MaxInt64
 	}
-	// Without an answer the size counts as 0. The leader then finds the disk full, which is reported too.
-	status, _ := statusOfWitness(ctx, client, list)
+	status, err := statusOfAnyVoter(ctx, client, list)
+	if err != nil {
+		c.logger().Warn("The size of the database is unknown, so only the room for the WAL is checked", "error", err)
+	}
 	return free, newWAL + status.DatabaseBytes
 }
 
-// statusOfWitness returns the status of the member that gave a list.
-func statusOfWitness(ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList) (etcdclient.Status, error) {
-	m := list.Find(list.AnsweredBy)
-	if m == nil || !m.Started() {
-		return etcdclient.Status{}, errors.New("no member has answered")
+// statusOfAnyVoter begins with the member that gave the list, which may advertise an address that it no longer has.
+func statusOfAnyVoter(ctx context.Context, client *etcdclient.Client, list etcdclient.MemberList) (status etcdclient.Status, err error) {
+	voters := slices.DeleteFunc(votersOf(list), func(m etcdclient.Member) bool { return !m.Started() })
+	first := max(slices.IndexFunc(voters, func(m etcdclient.Member) bool { return m.ID == list.AnsweredBy }), 0)
+	for _, m := range slices.Concat(voters[first:], voters[:first]) {
+		if _, status, err = client.Status(ctx, m.ClientURLs[0]); err == nil {
+			return status, nil
+		}
 	}
-	_, status, err := client.Status(ctx, m.ClientURLs[0])
-	return status, err
+	return etcdclient.Status{}, errors.Join(errors.New("no voter reports its status"), err)
 }
