@@ -23,7 +23,10 @@ type Network struct {
 	Metrics metrics.KubeRegistry
 }
 
-func podNetwork() *Network {
+func (s Settings) network() *Network {
+	if s.Network != nil {
+		return s.Network
+	}
 	return &Network{
 		Etcd:    etcdclient.Config{TLS: etcdFiles},
 		AskHost: live.AskHostWith(etcdFiles), AskLinks: live.AskLinksWith(etcdFiles, new(serve.ProberHistory)),

@@ -25,11 +25,9 @@ import (
 	"github.com/openshift/library-go/pkg/operator/status"
 	"github.com/openshift/library-go/pkg/operator/unsupportedconfigoverridescontroller"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
-	"k8s.io/client-go/informers"
 	coordinationv1 "k8s.io/client-go/kubernetes/typed/coordination/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -107,15 +105,11 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	if err != nil {
 		return err
 	}
-	turns := new(pass.Turns)
-	// It waits before the fence checks the lease.
-	cc.KubeConfig.Wrap(turns.Transport)
 	c, err := newClients(cc)
 	if err != nil {
 		return err
 	}
-	settings.Network = cmp.Or(settings.Network, podNetwork())
-	etcd := etcdclient.New(settings.Network.Etcd)
+	etcd := etcdclient.New(settings.network().Etcd)
 	defer etcd.Close()
 	var record io.Writer
 	if settings.Record != "" {
@@ -129,7 +123,7 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 
 	p := newParts(ctx, cc, c, etcd, settings, record, hedging)
 	shared, loop := p.shared, p.loop
-	turns.Source, shared.Turns, p.conditions.Turns = loop, turns, turns
+	c.etcd = p.conditions.ForStaticPods(c.etcd)
 	openShift := informersOf(c, "cluster")
 	versions := status.NewVersionGetter()
 	versions.SetVersion("raw-internal", settings.OperatorVersion)
@@ -137,9 +131,9 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		operandControllers(ctx, shared, c, etcd, settings, p.operand, openShift, versions),
 		libraryControllers(ctx, cc, c, loop, openShift, versions),
 		memberControllers(cc, c, etcd, settings, p))
-	settings.Network.Metrics.CustomMustRegister(metrics.New(loop, shared.Cached))
-	settings.Network.Metrics.MustRegister(certs.Metrics...)
-	settings.Network.Metrics.MustRegister(targetconfig.Heartbeat)
+	settings.network().Metrics.CustomMustRegister(metrics.New(loop, shared.Cached))
+	settings.network().Metrics.MustRegister(certs.Metrics...)
+	settings.network().Metrics.MustRegister(targetconfig.Heartbeat)
 
 	// Informers are started after all controllers have asked for theirs.
 	c.etcdInformers.Start(ctx.Done())
@@ -182,7 +176,7 @@ func newParts(ctx context.Context, cc *controllercmd.ControllerContext, c client
 	p.observer = live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
 		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: p.guards.Outdated,
-		AskHost: settings.Network.AskHost, AskLinks: settings.Network.AskLinks, AskVotes: settings.Network.AskVotes,
+		AskHost: settings.network().AskHost, AskLinks: settings.network().AskLinks, AskVotes: settings.network().AskVotes,
 	})
 	p.shared = &pass.Operator{
 		Etcd: etcd, Recorder: cc.EventRecorder, Clock: cc.Clock,
@@ -224,10 +218,10 @@ func memberControllers(cc *controllercmd.ControllerContext, c clients, etcd *etc
 		size.New(),
 		holds.New(),
 		restored.New(shared, c.kube.CoreV1()),
-		restored.NewFormerWith(etcd, settings.Network.Meet, cc.Clock),
+		restored.NewFormerWith(etcd, settings.network().Meet, cc.Clock),
 		explanation.New(shared, c.kube.CoreV1()),
 		metrics.NewHistory(shared, c.kube.CoreV1().ConfigMaps(operandNamespace)),
-		backup.New(shared, settings.Network.AskBackups),
+		backup.New(shared, settings.network().AskBackups),
 	} {
 		controllers = append(controllers, pass.New(shared, controller))
 	}
@@ -271,10 +265,9 @@ func runAll(ctx context.Context, observer *live.Observer, loop *pass.Loop, contr
 // operandControllers returns the controllers that make etcd's pods and certificates and bring them to the nodes.
 func operandControllers(ctx context.Context, shared *pass.Operator, c clients, etcd *etcdclient.Client, settings Settings,
 	operand v1helpers.KubeInformersForNamespaces, openShift configinformers.SharedInformerFactory, versions status.VersionGetter) []factory.Controller {
-	nodes := informers.NewSharedInformerFactoryWithOptions(c.kube, resync, informers.WithTransform(trimNode))
 	pods := revisions.Config{
-		Kubernetes: c.kube, Client: c.etcd, Operand: operand, Nodes: nodes, Infrastructures: openShift.Config().V1().Infrastructures(),
-		Versions: versions, Source: shared.Source, Recorder: shared.Recorder, Conditions: shared.Client,
+		Kubernetes: c.kube, Client: c.etcd, Operand: operand, Infrastructures: openShift.Config().V1().Infrastructures(),
+		Versions: versions, Source: shared.Source, Recorder: shared.Recorder,
 		LatestHasPod: func(p *pass.Pass) bool { return targetconfig.InLatestRevision(p, shared.Cached, settings.EtcdImage) },
 	}
 	cached := operand.InformersFor(operandNamespace).Core().V1()
@@ -303,12 +296,11 @@ func operandControllers(ctx context.Context, shared *pass.Operator, c clients, e
 			},
 		}),
 		backup.NewSchedules(shared, c.operator.OperatorV1alpha1().EtcdBackups()),
-		certs.NewWithKeys(shared, c.kube, operand.InformersFor(operandNamespace), settings.Network.Meet, settings.Keys),
+		certs.NewWithKeys(shared, c.kube, operand.InformersFor(operandNamespace), settings.network().Meet, settings.Keys),
 	} {
 		controllers = append(controllers, pass.New(shared, controller))
 	}
 	operand.Start(ctx.Done())
-	nodes.Start(ctx.Done())
 	return controllers
 }
 
@@ -324,14 +316,6 @@ func informersOf(c clients, name string) configinformers.SharedInformerFactory {
 		configinformers.WithTweakListOptions(func(options *metav1.ListOptions) {
 			options.FieldSelector = fields.OneTermEqualSelector(metav1.ObjectNameField, name).String()
 		}))
-}
-
-// trimNode drops the longest lists of a Node.
-func trimNode(object any) (any, error) {
-	if node, is := object.(*corev1.Node); is {
-		node.ManagedFields, node.Status.Images = nil, nil
-	}
-	return object, nil
 }
 
 func clusterOperatorStatus(ctx context.Context, cc *controllercmd.ControllerContext, c clients, source pass.Source, versions status.VersionGetter) factory.Controller {

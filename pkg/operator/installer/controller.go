@@ -30,8 +30,6 @@ const (
 	// manager is the field manager of node statuses, the same as that of library-go's controller.
 	manager = "etcd-Installer"
 
-	// messagePace saves writes: an install goes through several steps within seconds.
-	messagePace = 30 * time.Second
 	// judgeAgain is how long an install goes on without being judged again.
 	judgeAgain = 5 * time.Second
 	// fresh is how old the health of members may be when an install is judged (rule R8.2).
@@ -65,7 +63,7 @@ type controller struct {
 // New returns the controller.
 func New(o *pass.Operator, config Config) pass.Controller {
 	c := &controller{Operator: o, Config: config, started: o.Clock.Now()}
-	return pass.Controller{Name: Name, Act: c.act, MessagePace: messagePace}
+	return pass.Controller{Name: Name, Act: c.act}
 }
 
 func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
@@ -160,19 +158,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, wanted *plan) e
 			pods = append(pods, pod)
 		}
 	}
-	writesStatus := !showsPlan(&p.Objects.Etcd.Value.Status.StaticPodOperatorStatus, wanted)
-	switch {
-	case !writesStatus:
-	case len(wanted.Delete) > 0:
-		// Only this write can record why a pod was deleted, so it waits for its turn. New pods are decided again after that.
-		pods = nil
-	default:
-		var err error
-		if ctx, err = c.Turns.Take(ctx); err != nil {
-			return err
-		}
-	}
-	write := func(ctx context.Context) error { return c.write(ctx, p, wanted, writesStatus, pods) }
+	write := func(ctx context.Context) error { return c.write(ctx, p, wanted, pods) }
 	return cmp.Or(c.Restart(ctx, p, restarted(p, wanted), write), unmade)
 }
 
@@ -190,8 +176,8 @@ func restarted(p *pass.Pass, wanted *plan) (voter facts.MemberID) {
 	return voter
 }
 
-func (c *controller) write(ctx context.Context, p *pass.Pass, wanted *plan, status bool, pods []*corev1.Pod) error {
-	if status {
+func (c *controller) write(ctx context.Context, p *pass.Pass, wanted *plan, pods []*corev1.Pod) error {
+	if !showsPlan(&p.Objects.Etcd.Value.Status.StaticPodOperatorStatus, wanted) {
 		latest := p.Objects.Etcd.Value.Status.LatestAvailableRevision
 		if err := c.Config.Client.ApplyStaticPodOperatorStatus(ctx, manager, applied(wanted.Statuses, latest)); err != nil {
 			return fmt.Errorf("write revisions of nodes into the status of the etcd resource: %w", err)

@@ -29,7 +29,8 @@ type Controller struct {
 	// Conditions returns all conditions of the controller, or none to leave them as they are. Nil: <Name>Degraded and
 	// <Name>Progressing.
 	Conditions func(p *Pass, degraded, progress []Line) []operatorv1.OperatorCondition
-	// MessagePace is the least time between two writes of conditions whose statuses stay the same.
+	// MessagePace is the least time between two writes of conditions whose statuses stay the same. The operator's own
+	// controllers leave that to Status.
 	MessagePace time.Duration
 }
 

@@ -33,7 +33,7 @@ type Operator struct {
 	Source Source
 	// Client is that of the etcd resource, which has the conditions and says whether the operator is managed.
 	Client v1helpers.OperatorClient
-	// Turns are for controllers that write its status themselves.
+	// Deprecated: the rate limit of Status has replaced it, and it is ignored.
 	Turns *Turns
 	// Etcd gives linearizable member lists: *etcdclient.Client.
 	Etcd interface {

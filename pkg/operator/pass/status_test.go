@@ -12,6 +12,7 @@ import (
 
 	operatorv1 "github.com/openshift/api/operator/v1"
 	applyoperatorv1 "github.com/openshift/client-go/operator/applyconfigurations/operator/v1"
+	"github.com/openshift/library-go/pkg/apiserver/jsonpatch"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -19,7 +20,7 @@ import (
 )
 
 // R9.2
-func TestConditionsAreWrittenTogetherAndOnceAPass(t *testing.T) {
+func TestConditionsAreWrittenTogether(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with := func(name string) *applyoperatorv1.OperatorStatusApplyConfiguration {
 			return applyoperatorv1.OperatorStatus().WithConditions(
@@ -59,29 +60,22 @@ func TestConditionsAreWrittenTogetherAndOnceAPass(t *testing.T) {
 		}
 
 		report(resource, "Foreign")
-		source.Publish(pass.Pass{})
 		report(status, "B")
 		report(status, "A")
 		want("two controllers", "1 Foreign A B")
-		report(status, "C")
-		want("a late one")
-		if source.Asked() == 0 {
-			t.Error("nobody asks for the pass that writes it")
-		}
 		failures <- errors.New("conflict")
-		source.Publish(pass.Pass{})
-		if after(time.Millisecond); len(failures) > 0 {
-			t.Error("after it has missed a turn, it lets others take the next one")
-		}
-		want("a failure")
-		source.Publish(pass.Pass{})
-		want("the next pass, after a failure", "1 Foreign C")
-		source.Publish(pass.Pass{})
+		report(status, "C")
+		want("after a failure", "1 Foreign C")
 		report(status, "Foreign")
 		want("nothing new")
 		resource.SetLive(operatorv1.Unmanaged)
 		report(status, "D")
 		want("unmanaged")
+		report(status, "ManagementStateDegraded")
+		want("about being unmanaged", "1 Foreign ManagementStateDegraded")
+		if source.Asked() > 0 {
+			t.Error("a write has asked for a pass, which probes every host")
+		}
 	})
 }
 
@@ -113,6 +107,37 @@ func TestAChangeOfStatusIsWrittenAtOnceAndAMessageSoon(t *testing.T) {
 			if after(2500 * time.Millisecond); resource.Condition("X").Message != step.shows {
 				t.Errorf("%+v: got %+v", step, resource.Condition("X"))
 			}
+		}
+		_ = status.ApplyOperatorStatus(t.Context(), "", with("True", "taken back"))
+		_ = status.ApplyOperatorStatus(t.Context(), "", with("False", "d"))
+		if after(time.Minute); resource.Condition("X").Message != "d" {
+			t.Errorf("got %+v", resource.Condition("X"))
+		}
+	})
+}
+
+// R9.2
+func TestAllWritersOfTheStatusShareOneLimit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		resource := v1helpers.NewFakeStaticPodOperatorClient(&operatorv1.StaticPodOperatorSpec{}, &operatorv1.StaticPodOperatorStatus{}, nil, nil)
+		client, began := pass.NewStatus(resource, nil, nil).ForStaticPods(resource), time.Now()
+		nodes := applyoperatorv1.StaticPodOperatorStatus().WithNodeStatuses(applyoperatorv1.NodeStatus().WithNodeName("node-a"))
+		conditions := applyoperatorv1.StaticPodOperatorStatus().WithConditions(applyoperatorv1.OperatorCondition().WithType("X").WithStatus("True"))
+		for range 6 {
+			if err := errors.Join(
+				client.ApplyOperatorStatus(t.Context(), "", applyoperatorv1.OperatorStatus().WithLatestAvailableRevision(2)),
+				client.ApplyStaticPodOperatorStatus(t.Context(), "", nodes),
+				client.PatchOperatorStatus(t.Context(), jsonpatch.New()),
+				client.PatchStaticOperatorStatus(t.Context(), jsonpatch.New()),
+				client.ApplyStaticPodOperatorStatus(t.Context(), "", conditions),
+			); err != nil {
+				t.Fatal(err)
+			}
+		}
+		// Four of the 24 writes are the burst. Conditions alone are only collected.
+		_, status, _, _ := resource.GetStaticPodOperatorState()
+		if took := time.Since(began).Round(time.Millisecond); took != 10*time.Second || len(status.NodeStatuses) != 1 || len(status.Conditions) > 0 {
+			t.Errorf("after %s of virtual time, the status is %+v", took, status)
 		}
 	})
 }

@@ -13,7 +13,9 @@ import (
 // turnInterval is how often a write that waits looks for a new pass.
 const turnInterval = 50 * time.Millisecond
 
-// Turns lets the status of the etcd resource be written at most once a pass, by all writers together (rule R9.2).
+// Turns lets the status of the etcd resource be written at most once a pass, by all writers together.
+//
+// Deprecated: the operator uses the rate limit of Status.
 type Turns struct {
 	// Source must be set before the first write.
 	Source Source

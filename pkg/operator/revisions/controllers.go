@@ -8,12 +8,10 @@ import (
 	"github.com/openshift/library-go/pkg/operator/events"
 	"github.com/openshift/library-go/pkg/operator/staticpod/controller/installerstate"
 	"github.com/openshift/library-go/pkg/operator/staticpod/controller/missingstaticpod"
-	"github.com/openshift/library-go/pkg/operator/staticpod/controller/node"
 	"github.com/openshift/library-go/pkg/operator/staticpod/controller/prune"
 	"github.com/openshift/library-go/pkg/operator/staticpod/controller/staticpodstate"
 	"github.com/openshift/library-go/pkg/operator/status"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
 
@@ -30,15 +28,16 @@ const (
 	folders = "etcd-pod"
 )
 
-// Config is what the controllers are made from. Every field but Conditions is needed.
+// Config is what the controllers are made from. Every field is needed that is not deprecated.
 type Config struct {
 	Kubernetes kubernetes.Interface
 	Client     v1helpers.StaticPodOperatorClient
-	// Conditions writes the conditions about static pods and installer pods. Nil: Client does.
+	// Deprecated: Client writes all conditions; see pass.Status.
 	Conditions v1helpers.OperatorClient
-	// Operand are informers of namespace openshift-etcd, Nodes of all Nodes.
+	// Deprecated: Nodes come from the passes.
+	Nodes informers.SharedInformerFactory
+	// Operand are informers of namespace openshift-etcd.
 	Operand         v1helpers.KubeInformersForNamespaces
-	Nodes           informers.SharedInformerFactory
 	Infrastructures configinformers.InfrastructureInformer
 	// Versions are those that ClusterOperator etcd reports. WithVersion changes them.
 	Versions status.VersionGetter
@@ -48,31 +47,22 @@ type Config struct {
 	Recorder     events.Recorder
 }
 
-// New returns the controllers that need no pass.
+// New returns the controllers that keep an entry for each node, report the state of the pods, and prune revisions.
 func New(c Config) []factory.Controller {
 	operand := c.Operand.InformersFor(namespace)
 	pods, configMaps := operand.Core().V1().Pods(), operand.Core().V1().ConfigMaps()
 	cachedConfigMaps := v1helpers.CachedConfigMapGetter(c.Kubernetes.CoreV1(), c.Operand)
 	cachedPods := podGetter{PodsGetter: c.Kubernetes.CoreV1(), lister: pods.Lister()}
 	excusedPods := podGetter{PodsGetter: c.Kubernetes.CoreV1(), lister: pods.Lister(), excuseCreation: true}
-	arbiters := labels.SelectorFromSet(labels.Set{"node-role.kubernetes.io/arbiter": ""})
 	resource := c.Client.Informer()
-	reporter := func() v1helpers.StaticPodOperatorClient {
-		if c.Conditions == nil {
-			return c.Client
-		}
-		return &collected{StaticPodOperatorClient: c.Client, collector: c.Conditions}
-	}
-	nodes := withoutWorkers{c.Nodes, c.Source}
 	return []factory.Controller{
-		pass.WhileManaged(c.Client, time.Minute, node.NewNodeController(instance, c.Client, nodes, c.Recorder, arbiters)).
-			WithInformers(resource, c.Nodes.Core().V1().Nodes().Informer()).ToController("NodeController", c.Recorder),
+		newNodeController(c),
 		pass.WhileManaged(c.Client, time.Minute, staticpodstate.NewStaticPodStateController(
 			// WithVersion reports the versions. library-go would ask only whether all pods have the new image.
-			instance, namespace, staticPod, instance, operand, reporter(), excusedPods, status.NewVersionGetter(), c.Recorder)).
+			instance, namespace, staticPod, instance, operand, c.Client, excusedPods, status.NewVersionGetter(), c.Recorder)).
 			WithInformers(resource, pods.Informer()).ToController("StaticPodStateController", withoutTransitions{c.Recorder}),
 		pass.WhileManaged(c.Client, time.Minute, installerstate.NewInstallerStateController(
-			instance, operand, cachedPods, c.Kubernetes.CoreV1(), reporter(), namespace, c.Recorder)).
+			instance, operand, cachedPods, c.Kubernetes.CoreV1(), c.Client, namespace, c.Recorder)).
 			WithBareInformers(resource, pods.Informer()).ToController("InstallerStateController", c.Recorder),
 		pass.WhileManaged(c.Client, time.Minute, missingstaticpodcontroller.New(
 			c.Client, operand, c.Recorder, namespace, staticPod, instance, c.Infrastructures)).

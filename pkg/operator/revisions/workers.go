@@ -1,84 +1,85 @@
 package revisions
 
 import (
+	"context"
+	"maps"
 	"slices"
 	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
+	"github.com/openshift/library-go/pkg/controller/factory"
+	"github.com/openshift/library-go/pkg/operator/staticpod/controller/node"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/client-go/informers"
-	coreinformers "k8s.io/client-go/informers/core"
-	corev1informers "k8s.io/client-go/informers/core/v1"
-	corelisters "k8s.io/client-go/listers/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// withoutWorkers hides the Nodes that get no keys from library-go's node controller, which goes by the label alone (rule
-// R14.10). A node status that never gets a revision would keep the ClusterOperator Progressing. A Node that no pass has seen
-// within passTimeout is shown; no install begins before a pass has judged it.
-type withoutWorkers struct {
-	informers.SharedInformerFactory
-	source pass.Source
+// nodeResync is how often the node controller runs although nothing has changed.
+const nodeResync = time.Minute
+
+const masterLabel, arbiterLabel = "node-role.kubernetes.io/master", "node-role.kubernetes.io/arbiter"
+
+// newNodeController runs library-go's node controller on the Nodes of the latest pass. With an informer of its own, it would
+// cache every worker of the cluster.
+func newNodeController(c Config) factory.Controller {
+	// This factory is never started. It only carries the store that library-go lists.
+	carrier := informers.NewSharedInformerFactory(c.Kubernetes, 0)
+	store := carrier.Core().V1().Nodes().Informer().GetStore()
+	inner := node.NewNodeController(instance, c.Client, carrier, c.Recorder, labels.SelectorFromSet(labels.Set{arbiterLabel: ""}))
+	var synced map[string]corev1.ConditionStatus
+	var syncedAt time.Time
+	sync := func(ctx context.Context, s factory.SyncContext) error {
+		p := c.Source.Latest()
+		if managed, err := pass.Managed(c.Client); !managed || p == nil || !p.Objects.Nodes.Complete.Holds() {
+			return err
+		}
+		_, status, _, err := c.Client.GetStaticPodOperatorState()
+		if err != nil {
+			return err
+		}
+		var nodes []any
+		readiness := map[string]corev1.ConditionStatus{}
+		for _, n := range p.Objects.Nodes.Items {
+			if getsNodeStatus(p, &n) {
+				nodes = append(nodes, &n)
+				readiness[n.Name] = facts.First(n.Status.Conditions, func(c corev1.NodeCondition) bool { return c.Type == corev1.NodeReady }).Status
+			}
+		}
+		listed := facts.Count(status.NodeStatuses, func(s operatorv1.NodeStatus) bool { _, has := readiness[s.NodeName]; return has })
+		complete := listed == len(nodes) && listed == len(status.NodeStatuses)
+		// Each sync applies the status, and counts against the rate limit even if it changes nothing.
+		if complete && maps.Equal(readiness, synced) && time.Since(syncedAt) < nodeResync {
+			return nil
+		}
+		synced = nil
+		if err := store.Replace(nodes, ""); err != nil {
+			return err
+		}
+		if err := inner.Sync(ctx, s); err != nil || !complete {
+			return err
+		}
+		synced, syncedAt = readiness, time.Now()
+		return nil
+	}
+	return factory.New().WithSync(sync).WithBareInformers(c.Client.Informer()).WithPostStartHooks(func(_ context.Context, s factory.SyncContext) error {
+		c.Source.Subscribe(func() { s.Queue().Add(factory.DefaultQueueKey) })
+		return nil
+	}).ToController("NodeController", c.Recorder)
 }
 
-const passTimeout, passInterval = 10 * time.Second, 20 * time.Millisecond
-
-// The node controller reaches its lister through these.
-type (
-	coreWithoutWorkers struct {
-		coreinformers.Interface
-		source pass.Source
+// getsNodeStatus is false for a Node that has the label and gets no keys (rule R14.10). Its status would never get a
+// revision, and keep the ClusterOperator Progressing.
+func getsNodeStatus(p *pass.Pass, n *corev1.Node) bool {
+	if has := labels.Set(n.Labels).Has; !has(masterLabel) && !has(arbiterLabel) {
+		return false
 	}
-	v1WithoutWorkers struct {
-		corev1informers.Interface
-		source pass.Source
-	}
-	informerWithoutWorkers struct {
-		corev1informers.NodeInformer
-		source pass.Source
-	}
-	listerWithoutWorkers struct {
-		corelisters.NodeLister
-		source pass.Source
-	}
-)
-
-func (w withoutWorkers) Core() coreinformers.Interface {
-	return coreWithoutWorkers{w.SharedInformerFactory.Core(), w.source}
-}
-
-func (w coreWithoutWorkers) V1() corev1informers.Interface {
-	return v1WithoutWorkers{w.Interface.V1(), w.source}
-}
-
-func (w v1WithoutWorkers) Nodes() corev1informers.NodeInformer {
-	return informerWithoutWorkers{w.Interface.Nodes(), w.source}
-}
-
-func (w informerWithoutWorkers) Lister() corelisters.NodeLister {
-	return listerWithoutWorkers{w.NodeInformer.Lister(), w.source}
-}
-
-func (w listerWithoutWorkers) List(selector labels.Selector) ([]*corev1.Node, error) {
-	nodes, err := w.NodeLister.List(selector)
-	// Nothing would wake the node controller after the pass, so it waits here.
-	p := w.source.Latest()
-	unseen := func(n *corev1.Node) bool { return nodeIn(p, n.Name).Name == "" }
-	for began := time.Now(); slices.ContainsFunc(nodes, unseen) && time.Since(began) < passTimeout; p = w.source.Latest() {
-		time.Sleep(passInterval)
-	}
-	if p == nil {
-		return nodes, err
-	}
-	return slices.DeleteFunc(nodes, func(n *corev1.Node) bool {
-		node, status := nodeIn(p, n.Name), p.Snapshot.StatusOf(facts.NodeName(n.Name))
-		// What a node runs is not forgotten only because the Machines cannot be read.
-		return node.WorkerMachine != "" || node.Unconfirmed && (status == nil || status.Current == 0)
-	}), err
+	node, status := nodeIn(p, n.Name), p.Snapshot.StatusOf(facts.NodeName(n.Name))
+	// What a node runs is not forgotten only because the Machines cannot be read.
+	return node.WorkerMachine == "" && (!node.Unconfirmed || status != nil && status.Current != 0)
 }
 
 // prunable hides a new node status from library-go's prune controller until a pass has confirmed the node. A pruner pod has a

@@ -1,18 +1,18 @@
 package revisions
 
 import (
+	"context"
 	"slices"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
+	applyoperatorv1 "github.com/openshift/client-go/operator/applyconfigurations/operator/v1"
+	"github.com/openshift/library-go/pkg/controller/factory"
+	"github.com/openshift/library-go/pkg/operator/events"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/client-go/informers"
-	"k8s.io/client-go/kubernetes/fake"
+	"k8s.io/utils/clock"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -20,34 +20,38 @@ import (
 )
 
 func TestLibraryGoDoesNotSeeNodesThatGetNoKeys(t *testing.T) {
-	synctest.Test(t, listBeforeTheFirstPass)
-}
-
-func listBeforeTheFirstPass(t *testing.T) {
 	var p pass.Pass
 	p.Snapshot.Nodes = []facts.Node{
 		{Name: "master", ControlPlane: true}, {Name: "worker", WorkerMachine: "w"},
 		{Name: "unconfirmed", ControlPlane: true, Unconfirmed: true}, {Name: "installed", ControlPlane: true, Unconfirmed: true},
 	}
-	source, nodes := &passtest.Source{}, informers.NewSharedInformerFactory(fake.NewClientset(), 0)
+	source := &passtest.Source{}
 	var status operatorv1.StaticPodOperatorStatus
 	for name, current := range map[string]int{"master": 0, "worker": 1, "unconfirmed": 0, "installed": 1, "unseen": 0} {
-		if err := nodes.Core().V1().Nodes().Informer().GetStore().Add(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}); err != nil {
-			t.Fatal(err)
+		if name != "unseen" {
+			node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{masterLabel: ""}}}
+			p.Objects.Nodes.Items = append(p.Objects.Nodes.Items, node)
 		}
 		p.Snapshot.NodeStatuses = append(p.Snapshot.NodeStatuses, facts.NodeStatus{Node: facts.NodeName(name), Current: current})
 		status.NodeStatuses = append(status.NodeStatuses, operatorv1.NodeStatus{NodeName: name, CurrentRevision: int32(current)})
 	}
-	time.AfterFunc(3*time.Second, func() { source.Publish(p) })
+	resource := &appliedNodes{StaticPodOperatorClient: v1helpers.NewFakeStaticPodOperatorClient(
+		&operatorv1.StaticPodOperatorSpec{}, &operatorv1.StaticPodOperatorStatus{}, nil, nil)}
+	recorder := events.NewInMemoryRecorder("", clock.RealClock{})
+	controller := newNodeController(Config{Client: resource, Source: source, Recorder: recorder})
+	// Nothing is applied while the Nodes are unknown, nor once a sync has found all statuses in place.
+	for i, want := range [][]string{nil, {"installed", "master"}, {"installed", "master"}, nil} {
+		if resource.names = nil; i > 0 {
+			p.Objects.Nodes.Complete = facts.True
+		}
+		source.Publish(p)
+		err := controller.Sync(t.Context(), factory.NewSyncContext("", recorder))
+		if slices.Sort(resource.names); err != nil || !slices.Equal(resource.names, want) {
+			t.Errorf("applied statuses for %v, want %v: %v", resource.names, want, err)
+		}
+	}
 
-	var listed, pruned []string
-	shown, err := withoutWorkers{nodes, source}.Core().V1().Nodes().Lister().List(labels.Everything())
-	for _, node := range shown {
-		listed = append(listed, node.Name)
-	}
-	if slices.Sort(listed); err != nil || !slices.Equal(listed, []string{"installed", "master", "unseen"}) {
-		t.Errorf("node statuses for %v, %v", listed, err)
-	}
+	var pruned []string
 	client := v1helpers.NewFakeStaticPodOperatorClient(&operatorv1.StaticPodOperatorSpec{}, &status, nil, nil)
 	_, left, _, err := prunable{client, source}.GetStaticPodOperatorState()
 	for _, s := range left.NodeStatuses {
@@ -56,4 +60,16 @@ func listBeforeTheFirstPass(t *testing.T) {
 	if slices.Sort(pruned); err != nil || !slices.Equal(pruned, []string{"installed", "master"}) {
 		t.Errorf("pruner pods for %v, %v", pruned, err)
 	}
+}
+
+type appliedNodes struct {
+	v1helpers.StaticPodOperatorClient
+	names []string
+}
+
+func (a *appliedNodes) ApplyStaticPodOperatorStatus(ctx context.Context, manager string, status *applyoperatorv1.StaticPodOperatorStatusApplyConfiguration) error {
+	for _, s := range status.NodeStatuses {
+		a.names = append(a.names, *s.NodeName)
+	}
+	return a.StaticPodOperatorClient.ApplyStaticPodOperatorStatus(ctx, manager, status)
 }
