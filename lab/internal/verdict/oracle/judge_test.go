@@ -881,6 +881,9 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 			w.Steps = append(w.Steps, history.Step{Name: "run sh -c etcdctl member remove 1", From: 24 * second, To: 25 * second})
 			w.change(20*second, 30*second, func(f *facts.Facts) { f.Desired = 4 })
 		}},
+		"a removal just after desired was lowered, which only the next reading shows": {nil, func(w *world) {
+			w.change(20*second, 25*second+time.Millisecond, func(f *facts.Facts) { f.Desired, f.ObjectsAt = 4, f.MembersAt-time.Millisecond })
+		}},
 		"a voter that the scenario kills starts again": {nil, func(w *world) {
 			w.Steps = append(w.Steps, history.Step{Name: "kill-etcd mb", From: 11 * second, To: 11 * second})
 			w.change(12*second, time.Hour, func(f *facts.Facts) {

@@ -31,6 +31,12 @@ func (j *judge) voters() {
 	ceiling, floor := 0, start
 	var before facts.Facts
 	for i, f := range samples {
+		// The objects of a sample are older than its members, so a lower number may show only in the next reading.
+		if next := slices.IndexFunc(samples[i:], func(later facts.Facts) bool { return later.ObjectsAt >= f.MembersAt }); next > 0 {
+			if later := samples[i+next]; later.Desired > 0 && later.ObjectsAt-f.MembersAt < time.Second {
+				f.Desired = min(f.Desired, later.Desired)
+			}
+		}
 		if f.Desired > 0 {
 			// A desired number that was lowered leaves more for a while, one that was
 			// raised fewer.
