@@ -20,9 +20,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
-// uploadTimeout ends an upload before the host's next backup.
-const uploadTimeout = 50 * time.Minute
-
 // Offsite is what a host reports about off-site copies. It is zero while they are switched off, and on an arbiter.
 type Offsite struct {
 	// Newest is the last copy that this host has read back, or of which it has found another host's receipt.
@@ -115,8 +112,6 @@ func (u *uploader) upload(ctx context.Context, settings offsite.Settings, m *Man
 		return offsite.Copy{}, err
 	}
 	defer store.Close()
-	ctx, cancel := context.WithTimeout(ctx, uploadTimeout)
-	defer cancel()
 	return Backup{Folder: filepath.Join(u.folder, m.Name), Manifest: m}.upload(ctx, store, u.Node, journalSince)
 }
 

@@ -59,6 +59,9 @@ func (u *journalUploader) run(ctx context.Context) {
 	}
 }
 
+// pieceTimeout bounds the upload of a piece, whose size does not grow with the database.
+const pieceTimeout = 50 * time.Minute
+
 // upload fills a slot unless another host has, and returns what the bucket has without a gap.
 func (u *journalUploader) upload(ctx context.Context, slot time.Time) (span journal.Span, err error) {
 	// Settings that cannot be read or were rolled back are reported with the copies.
@@ -74,7 +77,7 @@ func (u *journalUploader) upload(ctx context.Context, slot time.Time) (span jour
 	}
 	defer store.Close()
 	store.IdleTimeout = offsite.Slot
-	ctx, cancel := context.WithTimeout(ctx, uploadTimeout)
+	ctx, cancel := context.WithTimeout(ctx, pieceTimeout)
 	defer cancel()
 	begins := slot.Add(-offsite.Backlog)
 	if since := switchedOn(settings).Add(-offsite.Slot); since.After(begins) {

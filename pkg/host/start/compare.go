@@ -111,6 +111,9 @@ func (c Config) hashOf(
 // storedHashInterval is between two looks for the hash of a compaction.
 const storedHashInterval = 10 * time.Second
 
+// compactionTimeout is twice what the API servers need to compact past a revision twice.
+const compactionTimeout = 30 * time.Minute
+
 // CompareRunning compares the member at a client URL with the voters, once there is quorum and until a majority decides
 // (R12.2). It reports whether the data differs. If so, the caller must stop etcd, and the next start asks for the
 // member's removal. Of c it uses DataDirectory, TLS, Now and Log.
@@ -121,6 +124,7 @@ func CompareRunning(ctx context.Context, c Config, endpoint string) bool {
 	// covers is the revision up to which the data may be from before this start.
 	var covers int64
 	backoff, asked := pause, 0
+	overdue := c.Now().Add(compactionTimeout)
 	for ; ctx.Err() == nil; rest(ctx) {
 		list, err := client.MemberList(ctx, []string{endpoint})
 		if err != nil {
@@ -145,6 +149,11 @@ func CompareRunning(ctx context.Context, c Config, endpoint string) bool {
 			c.logger().Error("Stopping etcd", "error", err)
 			return true
 		case result == agrees || status.IsLarge() && revision == 0:
+			if c.Now().After(overdue) {
+				c.logger().Warn("The data has not been compared since the start: a large database needs the API servers' compactions "+
+					"for that. The operator's daily comparison does not", "error", err)
+				overdue = c.Now().Add(compactionTimeout)
+			}
 			// Later compactions will cover the rest, and asking for their hashes costs nothing.
 			for range storedHashInterval / pause {
 				rest(ctx)
