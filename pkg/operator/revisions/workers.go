@@ -18,8 +18,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// nodeResync is how often the node controller runs although nothing has changed.
-const nodeResync = time.Minute
+// nodeResync lets the node controller run after each idle pass, which restores a condition that was overwritten.
+const nodeResync = pass.Idle / 2
 
 const masterLabel, arbiterLabel = "node-role.kubernetes.io/master", "node-role.kubernetes.io/arbiter"
 
@@ -65,7 +65,7 @@ func newNodeController(c Config) factory.Controller {
 		synced, syncedAt = readiness, time.Now()
 		return nil
 	}
-	return factory.New().WithSync(sync).WithBareInformers(c.Client.Informer()).WithPostStartHooks(func(_ context.Context, s factory.SyncContext) error {
+	return factory.New().WithSync(sync).WithInformers(c.Client.Informer()).WithPostStartHooks(func(_ context.Context, s factory.SyncContext) error {
 		c.Source.Subscribe(func() { s.Queue().Add(factory.DefaultQueueKey) })
 		return nil
 	}).ToController("NodeController", c.Recorder)
@@ -74,7 +74,8 @@ func newNodeController(c Config) factory.Controller {
 // getsNodeStatus is false for a Node that has the label and gets no keys (rule R14.10). Its status would never get a
 // revision, and keep the ClusterOperator Progressing.
 func getsNodeStatus(p *pass.Pass, n *corev1.Node) bool {
-	if has := labels.Set(n.Labels).Has; !has(masterLabel) && !has(arbiterLabel) {
+	has := func(label string) bool { return labels.Set{label: ""}.AsSelector().Matches(labels.Set(n.Labels)) }
+	if !has(masterLabel) && !has(arbiterLabel) {
 		return false
 	}
 	node, status := nodeIn(p, n.Name), p.Snapshot.StatusOf(facts.NodeName(n.Name))
