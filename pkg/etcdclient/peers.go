@@ -7,13 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
 	"strings"
 
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // ReachPeer asks the peer port at host:port what etcd's own prober asks, on a new connection. The answer needs neither
@@ -65,7 +65,7 @@ func readPeers(metrics io.Reader) (map[facts.MemberID]PeerCounts, error) {
 	for name, family := range families {
 		for _, series := range family.GetMetric() {
 			for _, label := range series.GetLabel() {
-				id, err := strconv.ParseUint(label.GetValue(), 16, 64)
+				id, err := names.ParseID(label.GetValue())
 				if err != nil || label.GetName() != "Remote" && label.GetName() != "To" {
 					continue
 				}

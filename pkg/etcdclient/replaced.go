@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // replacedKey has the ids of the clusters whose place this one has taken, in hexadecimal. API servers keep nothing there.
@@ -20,7 +22,7 @@ func (c *Client) Replaced(ctx context.Context, endpoints []string) ([]uint64, er
 	}
 	var ids []uint64
 	for word := range strings.FieldsSeq(text) {
-		id, err := strconv.ParseUint(word, 16, 64)
+		id, err := names.ParseID(word)
 		if err != nil {
 			return nil, fmt.Errorf("read the list of replaced clusters: %w", err)
 		}

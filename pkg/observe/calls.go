@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // OpenCallsName is the ConfigMap in openshift-etcd that records calls before they are sent (rule R10.6).
@@ -20,8 +21,8 @@ func OpenCallEntry(call facts.OpenCall) (key, value string) {
 // ReadOpenCall reads what OpenCallEntry writes.
 func ReadOpenCall(key, value string) (call facts.OpenCall, ok bool) {
 	kind, id, _ := strings.Cut(key, ".")
-	member, badMember := strconv.ParseUint(id, 16, 64)
-	cluster, badCluster := strconv.ParseUint(value, 16, 64)
+	member, badMember := names.ParseID(id)
+	cluster, badCluster := names.ParseID(value)
 	call = facts.OpenCall{Kind: facts.CallKind(kind), Member: facts.MemberID(member), ClusterID: cluster}
 	known := call.Kind == facts.CallRemove || call.Kind == facts.CallPromote || call.Kind.Stops()
 	return call, known && badMember == nil && badCluster == nil

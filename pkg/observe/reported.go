@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
-	"strconv"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // MembersConfigMap, in openshift-etcd, has a line of JSON for each member, keyed by its ID (rule R9.3).
@@ -31,12 +31,12 @@ func LinksReportedIn(data map[string]string) []facts.Link {
 	var links []facts.Link
 	for key, line := range data {
 		var reported ReportedLinks
-		from, err := strconv.ParseUint(key, 16, 64)
+		from, err := names.ParseID(key)
 		if err != nil || json.Unmarshal([]byte(line), &reported) != nil {
 			continue
 		}
 		for _, l := range reported.BrokenLinks {
-			if to, err := strconv.ParseUint(l.To, 16, 64); err == nil && to != from {
+			if to, err := names.ParseID(l.To); err == nil && to != from {
 				links = append(links, facts.Link{
 					From: facts.MemberID(from), To: facts.MemberID(to),
 					Reaches: facts.False, Error: l.Error, Weakness: l.Weakness, FailedFor: facts.LinkBrokenAfter,

@@ -13,6 +13,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 const (
@@ -21,7 +22,7 @@ const (
 	// restoreKey carries the version of the format.
 	restoreKey = "v1.json"
 	// RestoreJoinTimeout is how long a restored cluster may go without a new voter before the usual advice returns.
-	RestoreJoinTimeout = 10 * time.Minute
+	RestoreJoinTimeout = timeouts.RestoreJoin
 )
 
 // Restore is how far a restored cluster has grown back (rule R17.9). No decision depends on it, only reports do.

@@ -32,6 +32,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/backup"
@@ -61,7 +62,7 @@ import (
 const name = "etcd"
 
 // operandNamespace is where etcd runs.
-const operandNamespace = "openshift-etcd"
+const operandNamespace = names.EtcdNamespace
 
 const (
 	// Degraded shows on the ClusterOperator after this long; its text shows at once (rule R9.2).
@@ -83,7 +84,7 @@ var related = []configv1.ObjectReference{
 	{Resource: "namespaces", Name: "openshift-config"},
 	{Resource: "namespaces", Name: "openshift-config-managed"},
 	{Resource: "namespaces", Name: "openshift-etcd-operator"},
-	{Resource: "namespaces", Name: "openshift-etcd"},
+	{Resource: "namespaces", Name: names.EtcdNamespace},
 }
 
 // Run runs the operator until ctx ends, and returns when all of its parts have ended. The caller holds the lease. Errors:
@@ -393,7 +394,7 @@ func relatedMachines(p *pass.Pass) (known bool, references []configv1.ObjectRefe
 		hasTwin := slices.ContainsFunc(p.Objects.Machines.Items, func(m machinev1beta1.Machine) bool { return m.Name == name })
 		if !m.ClusterAPI || hasTwin {
 			references = append(references, configv1.ObjectReference{
-				Group: "machine.openshift.io", Resource: "machines", Namespace: "openshift-machine-api", Name: name,
+				Group: "machine.openshift.io", Resource: "machines", Namespace: names.MachineNamespace, Name: name,
 			})
 		}
 		if p.Objects.InClusterAPI(name) {
@@ -405,7 +406,7 @@ func relatedMachines(p *pass.Pass) (known bool, references []configv1.ObjectRefe
 	slices.SortStableFunc(references, func(a, b configv1.ObjectReference) int { return strings.Compare(a.Name, b.Name) })
 	if p.Objects.ControlPlaneMachineSet.Exists.Holds() {
 		references = append(references, configv1.ObjectReference{
-			Group: "machine.openshift.io", Resource: "controlplanemachinesets", Namespace: "openshift-machine-api", Name: "cluster",
+			Group: "machine.openshift.io", Resource: "controlplanemachinesets", Namespace: names.MachineNamespace, Name: "cluster",
 		})
 	}
 	return true, references

@@ -99,15 +99,15 @@ var rules = []Rule{
 	{
 		Name:    "vocabulary imports only the standard library",
 		Why:     "facts and reasons are shared by all cores; whatever they import, every core imports",
-		Applies: production(within(vocabulary...)),
-		Faults:  imports(func(_, to string) bool { return !isStandard(to) }),
+		Applies: production(within(slices.Concat(vocabulary, constants)...)),
+		Faults:  imports(func(_, to string) bool { return !isStandard(to) && !slices.Contains(constants, ours(to)) }),
 	},
 	{
 		Name:    "cores import only the standard library, pkg/decide/facts, reason and gate",
 		Why:     "a decision is a function of the snapshot; only then can small worlds be enumerated to the end",
 		Applies: production(within(append([]string{gate}, cores...)...)),
 		Faults: imports(func(_, to string) bool {
-			return !isStandard(to) && !slices.Contains(vocabulary, ours(to)) && ours(to) != gate
+			return !isStandard(to) && !slices.Contains(slices.Concat(vocabulary, constants), ours(to)) && ours(to) != gate
 		}),
 	},
 	{
@@ -345,3 +345,6 @@ func prefixed(prefix string, all []string) []string {
 	}
 	return out
 }
+
+// constants may be imported wherever the standard library may.
+var constants = []string{"pkg/internal/names", "pkg/internal/timeouts"}

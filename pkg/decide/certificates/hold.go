@@ -3,14 +3,14 @@ package certificates
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 // holdLimit is how much validity must be left for a hold to delay a renewal. The renewal then has 15 days before Spare.
-const holdLimit = 380 * 24 * time.Hour
+const holdLimit = timeouts.HoldOfCA
 
 // judgeHolds drops all holds if the CA in use is about to expire or cannot issue certificates (rule R20.3).
 func (p *draft) judgeHolds() {

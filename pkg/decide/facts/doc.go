@@ -11,5 +11,7 @@
 //	address.go   text that becomes an address; anything else is an InputError with object, field and remedy
 //	search.go    finding and counting items of a list
 //
+// Each other file has the facts of the subject that it is named after.
+//
 // A decision reads the View and nothing else.
 package facts

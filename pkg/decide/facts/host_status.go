@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 const (
@@ -54,7 +56,7 @@ func OneLine(message string) string {
 
 // LostData returns the member whose removal the host asks for; 0 for none.
 func (s HostStatus) LostData() (m MemberID, damaged bool) {
-	id, err := strconv.ParseUint(s.Member, 16, 64)
+	id, err := names.ParseID(s.Member)
 	if err != nil || s.Code != HostDataLost && s.Code != HostDataDamaged {
 		return 0, false
 	}
@@ -63,7 +65,7 @@ func (s HostStatus) LostData() (m MemberID, damaged bool) {
 
 // DataOf returns the member of a cluster whose data the host has; 0 for none.
 func (s HostStatus) DataOf(cluster uint64) MemberID {
-	id, err := strconv.ParseUint(s.DataMember, 16, 64)
+	id, err := names.ParseID(s.DataMember)
 	if err != nil || s.DataCluster != strconv.FormatUint(cluster, 16) {
 		return 0
 	}

@@ -2,7 +2,8 @@ package facts
 
 import (
 	"regexp"
-	"strconv"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // SayLostData says that a host has no data of the member that is listed for it, or cannot read them. Older releases send and read
@@ -23,6 +24,6 @@ func ReadLostData(text string) (m MemberID, damaged bool) {
 		return 0, false
 	}
 	// It has as many digits as fit.
-	id, _ := strconv.ParseUint(found[1], 16, 64)
+	id, _ := names.ParseID(found[1])
 	return MemberID(id), found[2] == "damaged"
 }

@@ -1,13 +1,17 @@
 package facts
 
-import "time"
+import (
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
+)
 
 const (
 	// A host reports the mean duration of its member's WAL syncs in each of the last SyncPeriods periods (rule R18.5).
-	SyncPeriod  = 15 * time.Second
+	SyncPeriod  = timeouts.SyncWindow / SyncPeriods
 	SyncPeriods = 8
 	// SlowSync is the mean duration from which on syncs are slow. etcd asks for a 99th percentile below 10 ms.
-	SlowSync = 25 * time.Millisecond
+	SlowSync = timeouts.SlowSync
 )
 
 // SyncTimes are the lowest and the highest mean duration of a WAL sync among the last SyncPeriods periods. The zero

@@ -7,9 +7,9 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// carriers returns those of some voters that can carry the quorum, and the first that cannot (rule R21.6). Where restarts
+// splitOffWeak returns those of some voters that can carry the quorum, and the first that cannot (rule R21.6). Where restarts
 // go on although they cost quorum, weakness does not stop them either.
-func (q *question) carriers(voters members) (carrying members, weak *facts.HostedMember) {
+func (q *question) splitOffWeak(voters members) (carrying members, weak *facts.HostedMember) {
 	isWeak := func(m *facts.HostedMember) bool { return m.Weak() != "" }
 	if weak = facts.First(voters, isWeak); weak == nil || NeedsAll(q.View) {
 		return voters, nil
@@ -17,38 +17,38 @@ func (q *question) carriers(voters members) (carrying members, weak *facts.Hoste
 	return slices.DeleteFunc(slices.Clone(voters), isWeak), weak
 }
 
-// carried objects unless need of the staying voters can carry the quorum, and are linked (rule R21.1,
+// checkQuorumWithoutWeak objects unless need of the staying voters can carry the quorum, and are linked (rule R21.1,
 // invariant I17).
-func (q *question) carried(staying members, need int) reason.Finding {
-	carrying, weak := q.carriers(staying)
+func (q *question) checkQuorumWithoutWeak(staying members, need int) reason.Finding {
+	carrying, weak := q.splitOffWeak(staying)
 	if weak == nil {
-		return q.linked(staying, need)
+		return q.checkPeerLinks(staying, need)
 	}
 	if len(carrying) >= need {
-		return q.linked(carrying, need)
+		return q.checkPeerLinks(carrying, need)
 	}
 	// A broken link makes reads fail, so it is named first.
-	if no := q.linked(staying, need); no.Reason == reason.WaitingForPeerLink {
-		return no
+	if refusal := q.checkPeerLinks(staying, need); refusal.Reason == reason.WaitingForPeerLink {
+		return refusal
 	}
-	return q.waitsForWeak(weak)
+	return q.waitForWeakVoter(weak)
 }
 
-// keepsCarriers objects to a removal after which the quorum needs a weak voter, unless it does so already. Otherwise
+// checkStrengthAfterRemoval objects to a removal after which the quorum needs a weak voter, unless it does so already. Otherwise
 // several weak voters could never be replaced (rule R6.2).
-func (q *question) keepsCarriers(staying members) reason.Finding {
-	carrying, weak := q.carriers(staying)
+func (q *question) checkStrengthAfterRemoval(staying members) reason.Finding {
+	carrying, weak := q.splitOffWeak(staying)
 	switch need := facts.Quorum(q.Voters - 1); {
 	case weak == nil || q.subject.Weak() != "" || len(carrying)+1 < facts.Quorum(q.Voters):
 		return reason.Finding{}
 	case len(carrying) >= need:
-		return q.linked(carrying, need)
+		return q.checkPeerLinks(carrying, need)
 	}
-	return q.waitsForWeak(weak)
+	return q.waitForWeakVoter(weak)
 }
 
-func (q *question) waitsForWeak(weak *facts.HostedMember) reason.Finding {
-	return BecauseWeak(q.about(reason.WaitingForWeakVoter), weak)
+func (q *question) waitForWeakVoter(weak *facts.HostedMember) reason.Finding {
+	return BecauseWeak(q.aboutMember(reason.WaitingForWeakVoter), weak)
 }
 
 // BecauseWeak adds the weakness of a member, and its remedy, to a wait.

@@ -10,5 +10,8 @@
 //	carry.go    voters that answer, but cannot carry the quorum; the words for them and for links
 //	leader.go   who may get a vote, and who may get leadership
 //
-// The cores decide what is wanted and in which order. Only this package decides whether that is safe.
+// A function named check... returns why the answer is no, or the zero Finding if it has no objection. A weak voter answers
+// probes, but its host has recently measured it as too slow or unsteady for Raft.
+//
+// The other packages of pkg/decide choose what is wanted and in which order. Only this package decides whether that is safe.
 package gate

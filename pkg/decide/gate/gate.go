@@ -57,11 +57,11 @@ func (p Permit) Equal(other Permit) bool { return p == other }
 type question struct {
 	*facts.View
 	purpose Purpose
-	// subject is nil if node hosts no voter, or is not known to host one.
+	// subject is the member that would be taken away. It is nil if node hosts no voter, or is not known to host one.
 	subject *facts.HostedMember
 	node    facts.NodeName
-	// calls are those that may still land.
-	calls []facts.OpenCall
+	// openCalls were sent without a definite answer, so they may still take effect ("land").
+	openCalls []facts.OpenCall
 }
 
 // Ask answers whether etcd can spare a member now. Without a Permit, the Finding says what to wait for.
@@ -81,22 +81,22 @@ func AskNode(v *facts.View, purpose Purpose, node facts.NodeName) (Permit, reaso
 }
 
 func (q *question) answer() (Permit, reason.Finding) {
-	q.calls = q.CallsThatMayLand()
+	q.openCalls = q.CallsThatMayLand()
 	var why reason.Finding
-	var yes bool
+	var allowed bool
 	switch {
 	case q.purpose == Install, q.purpose == NewAddress:
 		// A single node must be able to restart while its member cannot be listed.
-		yes, why = q.restart()
+		allowed, why = q.mayRestart()
 	case !q.MemberList.Holds():
 		why.Reason = reason.MemberListUnknown
 	case q.Contradiction != "":
 		why = reason.Finding{Reason: reason.FactsContradict, Subject: q.Contradiction}
 	default:
-		why = q.objection()
-		yes = why.Reason == ""
+		why = q.checkPurpose()
+		allowed = why.Reason == ""
 	}
-	if !yes {
+	if !allowed {
 		return Permit{}, why
 	}
 	permit := Permit{purpose: q.purpose, node: q.node}
@@ -106,26 +106,26 @@ func (q *question) answer() (Permit, reason.Finding) {
 	return permit, why
 }
 
-// objection returns why the subject cannot be spared; the zero Finding if it can.
-func (q *question) objection() reason.Finding {
+// checkPurpose returns why the subject cannot be spared; the zero Finding if it can.
+func (q *question) checkPurpose() reason.Finding {
 	switch q.purpose {
 	case Defragmentation:
-		return q.defragmentation()
+		return q.checkDefragmentation()
 	case Budget:
-		return q.budget()
+		return q.checkEviction()
 	case Drain:
-		return q.drain()
+		return q.checkDrain()
 	case NewGuard:
-		return q.newGuard()
+		return q.checkGuardReplacement()
 	case Removal, Repair:
-		return q.removal()
+		return q.checkRemoval()
 	case Advice:
-		return q.advice()
+		return q.checkDestructiveAdvice()
 	}
 	return reason.Finding{Reason: reason.FactsContradict, Subject: "purpose " + string(q.purpose)}
 }
 
-func (q *question) about(why reason.Reason) reason.Finding {
+func (q *question) aboutMember(why reason.Reason) reason.Finding {
 	return reason.Finding{Reason: why, Subject: q.subject.Label()}
 }
 
@@ -133,14 +133,14 @@ func (q *question) aboutNode(why reason.Reason) reason.Finding {
 	return reason.Finding{Reason: why, Subject: string(q.node)}
 }
 
-// with returns f with the object that it waits for.
-func with(f reason.Finding, other string) reason.Finding {
+// withOther returns f with the object that it waits for.
+func withOther(f reason.Finding, other string) reason.Finding {
 	f.Other = other
 	return f
 }
 
-// counting returns f with its counts.
-func counting(f reason.Finding, have, need int) reason.Finding {
+// withCounts returns f with its counts.
+func withCounts(f reason.Finding, have, need int) reason.Finding {
 	f.Have, f.Need = have, need
 	return f
 }

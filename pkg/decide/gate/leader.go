@@ -14,37 +14,37 @@ import (
 func MayVote(v *facts.View, learner *facts.HostedMember) reason.Finding {
 	q := question{View: v, subject: learner}
 	if learner.Weak() != "" {
-		return BecauseWeak(q.about(reason.LearnerCannotCarry), learner)
+		return BecauseWeak(q.aboutMember(reason.LearnerCannotCarry), learner)
 	}
-	voters, _ := q.others(healthy)
-	staying, _ := q.others(func(m *facts.HostedMember) bool { return m.IsHealthy() && (!m.Leaves() || m.ID == v.Leader) })
-	other, need := unreached(v, learner, staying), facts.Quorum(v.Voters+1)
+	voters, _ := q.otherVoters(isHealthy)
+	staying, _ := q.otherVoters(func(m *facts.HostedMember) bool { return m.IsHealthy() && (!m.Leaves() || m.ID == v.Leader) })
+	other, need := firstUnlinked(v, learner, staying), facts.Quorum(v.Voters+1)
 	missing := q.missingLink(append(slices.Clip(voters), learner))
 	if missing.Reason != "" {
 		// Beside a broken link, the larger quorum may need a voter that is about to go.
-		voters, _ = q.others(q.isUndisturbed)
+		voters, _ = q.otherVoters(q.isUndisturbed)
 	}
 	if other == nil && !hasClique(v, members{learner}, voters, need) {
-		return with(q.about(reason.LearnerWaitsForPeerLink), missing.Other)
+		return withOther(q.aboutMember(reason.LearnerWaitsForPeerLink), missing.Other)
 	}
 	if other != nil {
-		return with(q.about(reason.LearnerWaitsForPeerLink), learner.Label()+" and "+other.Label())
+		return withOther(q.aboutMember(reason.LearnerWaitsForPeerLink), learner.Label()+" and "+other.Label())
 	}
-	return otherCall(v, learner, facts.CallPromote)
+	return checkNoOtherCall(v, learner, facts.CallPromote)
 }
 
 // Successors returns the voters that may take over from a leader, the best first (rule R21.3). Each is healthy and
 // reaches all healthy voters; only a leader that is isolated, or whose Machine is deleting, need not be reached.
 func Successors(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember {
 	q := question{View: v, subject: leader}
-	others, _ := q.others(healthy)
+	others, _ := q.otherVoters(isHealthy)
 	all := others
 	if !leader.Leaves() && !IsIsolated(v, leader) {
 		all = append(slices.Clip(others), leader)
 	}
-	fit := slices.DeleteFunc(slices.Clone(others), func(m *facts.HostedMember) bool { return unreached(v, m, all) != nil })
-	last := func(such func(*facts.HostedMember) bool, a, b *facts.HostedMember) int {
-		switch x, y := such(a), such(b); {
+	fit := slices.DeleteFunc(slices.Clone(others), func(m *facts.HostedMember) bool { return firstUnlinked(v, m, all) != nil })
+	last := func(matches func(*facts.HostedMember) bool, a, b *facts.HostedMember) int {
+		switch x, y := matches(a), matches(b); {
 		case x == y:
 			return 0
 		case x:
@@ -67,7 +67,7 @@ func Successors(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember
 // IsIsolated reports whether a voter has a broken link to each other healthy voter, and those are a quorum without it.
 // A bad network card does that, and may still pass enough heartbeats to prevent an election.
 func IsIsolated(v *facts.View, voter *facts.HostedMember) bool {
-	others, _ := (&question{View: v, subject: voter}).others(healthy)
+	others, _ := (&question{View: v, subject: voter}).otherVoters(isHealthy)
 	areQuorum := len(others) >= facts.Quorum(v.Voters)
 	for _, l := range v.BrokenLinks() {
 		others = slices.DeleteFunc(others, func(m *facts.HostedMember) bool { return l.EndsAt(voter.ID) && l.EndsAt(m.ID) })
@@ -83,6 +83,6 @@ func IsArbiter(v *facts.View, m *facts.HostedMember) bool {
 
 // AnyCanLead reports whether all other healthy voters may take over from a leader, so that an election is safe too.
 func AnyCanLead(v *facts.View, leader *facts.HostedMember) bool {
-	others, _ := (&question{View: v, subject: leader}).others(healthy)
+	others, _ := (&question{View: v, subject: leader}).otherVoters(isHealthy)
 	return len(Successors(v, leader)) == len(others)
 }

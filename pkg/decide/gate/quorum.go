@@ -17,8 +17,8 @@ func HasQuorum(v *facts.View) bool {
 // SparesOne reports whether so many voters have a quorum without one of them.
 func SparesOne(voters int) bool { return voters-1 >= facts.Quorum(voters) }
 
-// others returns the voters besides the subject for which stays is true, and the first for which it is not.
-func (q *question) others(stays func(*facts.HostedMember) bool) (staying members, missing *facts.HostedMember) {
+// otherVoters returns the voters besides the subject for which stays is true, and the first for which it is not.
+func (q *question) otherVoters(stays func(*facts.HostedMember) bool) (staying members, missing *facts.HostedMember) {
 	staying = make(members, 0, q.Voters)
 	for _, m := range q.SortedMembers {
 		switch {
@@ -32,26 +32,27 @@ func (q *question) others(stays func(*facts.HostedMember) bool) (staying members
 	return staying, missing
 }
 
-func healthy(m *facts.HostedMember) bool { return m.IsHealthy() }
+func isHealthy(m *facts.HostedMember) bool { return m.IsHealthy() }
 
 // isUndisturbed reports whether a voter is healthy, and no drain, install or open call is about to take it away.
 func (q *question) isUndisturbed(m *facts.HostedMember) bool {
-	called := slices.ContainsFunc(q.calls, func(c facts.OpenCall) bool { return c.Member == m.ID })
+	called := slices.ContainsFunc(q.openCalls, func(c facts.OpenCall) bool { return c.Member == m.ID })
 	return m.IsHealthy() && !called &&
-		(m.Name == facts.BootstrapMember || q.Guarded(m.NodeName) && !freeToGo(m.Machine) && !q.MayBeInstalling(m.NodeName))
+		(m.Name == facts.BootstrapMember || q.Guarded(m.NodeName) && !isMachineReleased(m.Machine) && !q.MayBeInstalling(m.NodeName))
 }
 
-// without objects unless some voters, who are enough by their number, can also elect a leader and commit while the
-// subject is away. That must be so whether or not an open call lands (rule R10.6, invariant I17).
-func (q *question) without(staying members) reason.Finding {
+// checkRemainingVoters refuses unless the staying voters can elect a leader and commit while the subject is away. The
+// caller has found that they are enough by number. This also checks their links and strength, and assumes the worst of
+// each open call (rule R10.6, invariant I17).
+func (q *question) checkRemainingVoters(staying members) reason.Finding {
 	if q.OpenCallsUnknown {
-		return q.about(reason.OpenCallsUnknown)
+		return q.aboutMember(reason.OpenCallsUnknown)
 	}
-	if no := q.votesAreConfirmed(); no.Reason != "" {
-		return no
+	if refusal := q.checkVotesConfirmed(); refusal.Reason != "" {
+		return refusal
 	}
 	voters := q.Voters
-	for _, call := range q.calls {
+	for _, call := range q.openCalls {
 		if call.Kind == facts.CallPromote {
 			// The quorum may grow. The learner itself is not counted on: it can be drained or restarted unasked.
 			voters++
@@ -59,21 +60,21 @@ func (q *question) without(staying members) reason.Finding {
 			staying = slices.DeleteFunc(slices.Clone(staying), func(m *facts.HostedMember) bool { return m.ID == call.Member })
 		}
 		if len(staying) < facts.Quorum(voters) {
-			return waitsForCall(q.View, q.subject, call)
+			return waitForOpenCall(q.View, q.subject, call)
 		}
 	}
-	return q.carried(staying, facts.Quorum(voters))
+	return q.checkQuorumWithoutWeak(staying, facts.Quorum(voters))
 }
 
-// votesAreConfirmed objects while another listed voter may have no vote in Raft (rule R17.13).
-func (q *question) votesAreConfirmed() reason.Finding {
-	if _, m := q.others(func(m *facts.HostedMember) bool { return !m.VoteUnconfirmed }); m != nil {
+// checkVotesConfirmed objects while another listed voter may have no vote in Raft (rule R17.13).
+func (q *question) checkVotesConfirmed() reason.Finding {
+	if _, m := q.otherVoters(func(m *facts.HostedMember) bool { return !m.VoteUnconfirmed }); m != nil {
 		return reason.Finding{Reason: reason.VoteUnconfirmed, Subject: m.Label()}
 	}
 	return reason.Finding{}
 }
 
-func waitsForCall(v *facts.View, m *facts.HostedMember, call facts.OpenCall) reason.Finding {
+func waitForOpenCall(v *facts.View, m *facts.HostedMember, call facts.OpenCall) reason.Finding {
 	what := "the " + string(call.Kind) + " of " + v.Member(call.Member).Label()
 	return reason.Finding{Reason: reason.WaitingForOpenCall, Subject: m.Label(), Other: what}
 }
@@ -87,39 +88,39 @@ func OpenPromotion(v *facts.View, learner *facts.HostedMember) reason.Finding {
 	default:
 		call := facts.OpenCall{Kind: facts.CallPromote, ClusterID: v.ClusterID, Member: learner.ID}
 		if slices.Contains(v.OpenCalls, call) {
-			return waitsForCall(v, learner, call)
+			return waitForOpenCall(v, learner, call)
 		}
 	}
 	return reason.Finding{}
 }
 
-// missesOnlyLeader reports whether a subject that does not serve may reach a healthy voter, although not the leader. Its
+// mayReachOnlyFollowers reports whether a subject that does not serve may reach a healthy voter, although not the leader. Its
 // vote is then needed as soon as that leader goes.
-func (q *question) missesOnlyLeader() bool {
+func (q *question) mayReachOnlyFollowers() bool {
 	if q.subject.IsHealthy() || q.Linked(q.subject.ID, q.Leader).Holds() {
 		return false
 	}
-	others, _ := q.others(healthy)
+	others, _ := q.otherVoters(isHealthy)
 	return slices.ContainsFunc(others, func(m *facts.HostedMember) bool { return !q.Linked(q.subject.ID, m.ID).Fails() })
 }
 
-// otherCall objects to a change of the voters while another call than this very one may still land.
-func otherCall(v *facts.View, m *facts.HostedMember, kind facts.CallKind) reason.Finding {
+// checkNoOtherCall objects to a change of the voters while another call than this very one may still land.
+func checkNoOtherCall(v *facts.View, m *facts.HostedMember, kind facts.CallKind) reason.Finding {
 	if v.OpenCallsUnknown {
 		return reason.Finding{Reason: reason.OpenCallsUnknown, Subject: m.Label()}
 	}
 	for _, call := range v.CallsThatMayLand() {
 		if call.Member != m.ID || call.Kind != kind {
-			return waitsForCall(v, m, call)
+			return waitForOpenCall(v, m, call)
 		}
 	}
 	return reason.Finding{}
 }
 
-// linked objects unless need of the staying voters all reach each other. One voter that reaches a quorum is not enough:
+// checkPeerLinks objects unless need of the staying voters all reach each other. One voter that reaches a quorum is not enough:
 // its log may be too short to win an election. If the subject may be the leader, one of the healthy voters must also
 // reach all others, since a voter that does not reach the next leader is down (invariant I17).
-func (q *question) linked(staying members, need int) reason.Finding {
+func (q *question) checkPeerLinks(staying members, need int) reason.Finding {
 	if !q.LinksAsked && len(q.Links) == 0 {
 		return reason.Finding{}
 	}
@@ -129,8 +130,8 @@ func (q *question) linked(staying members, need int) reason.Finding {
 	if q.Leader != 0 && q.Leader != q.subject.ID {
 		return reason.Finding{}
 	}
-	rest, _ := q.others(healthy)
-	if !slices.ContainsFunc(rest, func(m *facts.HostedMember) bool { return unreached(q.View, m, rest) == nil }) {
+	rest, _ := q.otherVoters(isHealthy)
+	if !slices.ContainsFunc(rest, func(m *facts.HostedMember) bool { return firstUnlinked(q.View, m, rest) == nil }) {
 		return q.missingLink(rest)
 	}
 	return reason.Finding{}
@@ -142,15 +143,15 @@ func hasClique(v *facts.View, chosen, candidates members, size int) bool {
 		return true
 	}
 	for i, m := range candidates {
-		if unreached(v, m, chosen) == nil && hasClique(v, append(slices.Clip(chosen), m), candidates[i+1:], size) {
+		if firstUnlinked(v, m, chosen) == nil && hasClique(v, append(slices.Clip(chosen), m), candidates[i+1:], size) {
 			return true
 		}
 	}
 	return false
 }
 
-// unreached returns the first of others that is not known to be linked with m, or nil.
-func unreached(v *facts.View, m *facts.HostedMember, others members) *facts.HostedMember {
+// firstUnlinked returns the first of others that is not known to be linked with m, or nil.
+func firstUnlinked(v *facts.View, m *facts.HostedMember, others members) *facts.HostedMember {
 	return facts.First(others, func(other *facts.HostedMember) bool { return other != m && !v.Linked(m.ID, other.ID).Holds() })
 }
 
@@ -161,9 +162,9 @@ func (q *question) missingLink(voters members) reason.Finding {
 		for _, b := range voters[i+1:] {
 			switch linked := q.Linked(a.ID, b.ID); {
 			case linked.Fails():
-				return with(q.about(reason.WaitingForPeerLink), a.Label()+" and "+b.Label())
+				return withOther(q.aboutMember(reason.WaitingForPeerLink), a.Label()+" and "+b.Label())
 			case !linked.Holds() && found.Reason == "":
-				found = with(q.about(reason.PeerLinkUnknown), a.Label()+" and "+b.Label())
+				found = withOther(q.aboutMember(reason.PeerLinkUnknown), a.Label()+" and "+b.Label())
 			}
 		}
 	}

@@ -11,27 +11,27 @@ import (
 // holdYieldsAfter is how long a voter must have been unhealthy before its repair overrides a hold (rule R20.3).
 const holdYieldsAfter = 3 * time.Minute
 
-// restart judges an install or a new address (rules R8.2, R5.5). One that has begun is judged like one that has not.
-func (q *question) restart() (bool, reason.Finding) {
+// mayRestart judges an install or a new address (rules R8.2, R5.5). One that has begun is judged like one that has not.
+func (q *question) mayRestart() (bool, reason.Finding) {
 	if held := Held(q.View, q.purpose, q.node); held.Reason != "" {
 		return false, held
 	}
-	status := q.status()
+	status := q.nodeStatus()
 	hosts, _ := q.VoterOn(q.node)
-	yes, why := q.judgeRestart(hosts, status)
+	allowed, why := q.isRestartSafe(hosts, status)
 	away := q.Member(q.Defragmenting)
-	if away != nil && !hosts.Fails() && status.Target == 0 && (yes || why.Other == away.Label()) {
+	if away != nil && !hosts.Fails() && status.Target == 0 && (allowed || why.Other == away.Label()) {
 		return false, reason.Finding{Reason: reason.WaitingForDefragmentation, Subject: "node " + string(q.node), Other: away.Label()}
 	}
-	return yes, why
+	return allowed, why
 }
 
-func (q *question) status() *facts.NodeStatus {
+func (q *question) nodeStatus() *facts.NodeStatus {
 	return cmp.Or(q.StatusOf(q.node), &facts.NodeStatus{})
 }
 
-// judgeRestart keeps invariants I11 and I15.
-func (q *question) judgeRestart(hosts facts.Fact, status *facts.NodeStatus) (bool, reason.Finding) {
+// isRestartSafe allows one restart at a time, and only while the other voters keep quorum (invariants I11, I15).
+func (q *question) isRestartSafe(hosts facts.Fact, status *facts.NodeStatus) (bool, reason.Finding) {
 	node := q.Node(q.node)
 	switch {
 	case q.Single() && (len(q.NodeStatuses) == 1 || q.NodeList.Holds()):
@@ -46,75 +46,76 @@ func (q *question) judgeRestart(hosts facts.Fact, status *facts.NodeStatus) (boo
 		return false, q.aboutNode(reason.TopologyUnknown)
 	case hosts.Fails():
 		_, learner := q.MemberOn(q.node)
-		no := OpenPromotion(q.View, learner)
-		return no.Reason == "", cmp.Or(no, q.aboutNode(reason.NodeHostsNoVoter))
+		refusal := OpenPromotion(q.View, learner)
+		return refusal.Reason == "", cmp.Or(refusal, q.aboutNode(reason.NodeHostsNoVoter))
 	case !hosts.Holds():
 		return false, q.aboutNode(reason.HostedVoterUnknown)
 	case status.Target == 0 && !status.ManifestHeldUntil.IsZero():
 		// An administrator may be about to move the data directory too (rule R13.4).
 		until := status.ManifestHeldUntil.UTC().Format(time.RFC3339)
-		return false, counting(with(q.aboutNode(reason.ManifestMovedAway), until), status.Current, 0)
+		return false, withCounts(withOther(q.aboutNode(reason.ManifestMovedAway), until), status.Current, 0)
 	}
 	if busy := InstallBeside(q.View, q.node); busy != "" {
-		return false, with(q.aboutNode(reason.WaitingForOtherInstall), string(busy))
+		return false, withOther(q.aboutNode(reason.WaitingForOtherInstall), string(busy))
 	}
-	if q.subject.IsDown() && !q.missesOnlyLeader() {
+	if q.subject.IsDown() && !q.mayReachOnlyFollowers() {
 		return true, q.aboutNode(reason.VoterIsDownAnyway)
 	}
-	if no := q.restartOfServingVoter(); no.Reason != "" {
-		return false, no
+	if refusal := q.checkServingRestart(); refusal.Reason != "" {
+		return false, refusal
 	}
 	return true, q.aboutNode(reason.OthersKeepQuorum)
 }
 
-func (q *question) restartOfServingVoter() reason.Finding {
-	if busy := otherVoterNode(q.View, q.node, restarts); busy != "" {
-		return with(q.aboutNode(reason.WaitingForOtherInstall), string(busy))
+func (q *question) checkServingRestart() reason.Finding {
+	if busy := otherVoterNode(q.View, q.node, isRestarting); busy != "" {
+		return withOther(q.aboutNode(reason.WaitingForOtherInstall), string(busy))
 	}
-	if q.growsBack() {
-		return counting(q.aboutNode(reason.InstallWaitsForGrowth), q.Voters, 0)
+	if q.isGrowingBack() {
+		return withCounts(q.aboutNode(reason.InstallWaitsForGrowth), q.Voters, 0)
 	}
 	if NeedsAll(q.View) {
 		if q.HealthyVoters < q.Voters {
-			return counting(q.aboutNode(reason.WaitingForAllVoters), q.HealthyVoters, q.Voters)
+			return withCounts(q.aboutNode(reason.WaitingForAllVoters), q.HealthyVoters, q.Voters)
 		}
-		return q.withoutIfEnough(q.others(healthy))
+		return q.checkRemainingIfQuorum(q.otherVoters(isHealthy))
 	}
-	// The API server judges a guard that is not Ready by its last count. That count allows no eviction only if the budget
-	// is closed, as it is when an install begins, and no guard has gone since.
-	unsure := len(q.Guards) < q.Voters || q.status().InFlight() && !q.BudgetClosed()
-	staying, missing := q.others(func(m *facts.HostedMember) bool {
+	// The API server decides the eviction of an unready guard from the PodDisruptionBudget's status, which may be stale.
+	// Trust it only if it allows no eviction, as when an install begins, and no guard has gone since.
+	budgetMayBeStale := len(q.Guards) < q.Voters || q.nodeStatus().InFlight() && !q.BudgetClosed()
+	staying, missing := q.otherVoters(func(m *facts.HostedMember) bool {
 		// If a host does not answer the operator, only its guard shows a weak member. Such hosts may still restart beside
 		// each other, which cures helper containers that hang.
 		mayBeWeak := m.Disk.Unreadable && (q.Guarded(q.node) || !q.subject.Disk.Unreadable)
-		return q.staysUp(m) && (q.Guarded(m.NodeName) || !unsure && !mayBeWeak)
+		return q.staysUp(m) && (q.Guarded(m.NodeName) || !budgetMayBeStale && !mayBeWeak)
 	})
 	switch need := facts.Quorum(q.Voters); {
 	case len(staying) >= need:
-		return q.without(staying)
+		return q.checkRemainingVoters(staying)
 	case missing == nil:
-		return counting(q.aboutNode(reason.WaitingForOtherVoters), len(staying), need)
+		return withCounts(q.aboutNode(reason.WaitingForOtherVoters), len(staying), need)
 	default:
-		return counting(with(q.aboutNode(reason.InstallWaitsForVoter), missing.Label()), len(staying), need)
+		return withCounts(withOther(q.aboutNode(reason.InstallWaitsForVoter), missing.Label()), len(staying), need)
 	}
 }
 
-// withoutIfEnough is without for a caller that accepts, or counts by itself, that too few voters stay.
-func (q *question) withoutIfEnough(staying members, _ *facts.HostedMember) reason.Finding {
+// checkRemainingIfQuorum checks links, strength and open calls if enough voters stay. The caller handles too few voters.
+func (q *question) checkRemainingIfQuorum(staying members, _ *facts.HostedMember) reason.Finding {
 	if len(staying) < facts.Quorum(q.Voters) {
 		return reason.Finding{}
 	}
-	return q.without(staying)
+	return q.checkRemainingVoters(staying)
 }
 
-// staysUp reports whether a voter is healthy, and nothing can take it while the budget is closed.
+// staysUp reports whether a voter is healthy, and nothing can take it away while the PodDisruptionBudget allows no
+// eviction.
 func (q *question) staysUp(m *facts.HostedMember) bool {
-	return q.StaysUp(m) && !freeToGo(m.Machine) && m.ID != q.Defragmenting
+	return q.StaysUp(m) && !isMachineReleased(m.Machine) && m.ID != q.Defragmenting
 }
 
-// freeToGo reports whether a Machine is deleting and nothing of etcd's holds it: its hook is gone or somebody else's
+// isMachineReleased reports whether a Machine is deleting and nothing of etcd's holds it: its hook is gone or somebody else's
 // (rule R4.2), or the Machine API ignores it (rule R4.7).
-func freeToGo(machine *facts.Machine) bool {
+func isMachineReleased(machine *facts.Machine) bool {
 	if machine == nil || !machine.Deleting {
 		return false
 	}
@@ -125,9 +126,9 @@ func freeToGo(machine *facts.Machine) bool {
 // voter must be healthy then (rule R8.2).
 func NeedsAll(v *facts.View) bool { return v.Topology == facts.DualReplica || v.UnsafeNonHA }
 
-// growsBack reports whether the cluster has too few voters to spare one, and is meant to have more, as after a restore.
+// isGrowingBack reports whether the cluster has too few voters to spare one, and is meant to have more, as after a restore.
 // OpenShift's recovery procedures set the unsafe override at that very time, so it must not allow a restart then.
-func (q *question) growsBack() bool {
+func (q *question) isGrowingBack() bool {
 	return q.UnsafeNonHA && q.Topology != facts.DualReplica && !q.BootstrapComplete.Fails() &&
 		!SparesOne(q.Voters) && (!q.Desired.Known() || q.Voters < q.Desired.Replicas)
 }
@@ -138,19 +139,20 @@ func InstallBeside(v *facts.View, name facts.NodeName) facts.NodeName {
 	return otherVoterNode(v, name, func(status *facts.NodeStatus, _ *facts.Node) bool { return status.InFlight() })
 }
 
-// restarts reports whether the etcd pod is of another revision than the last that was Ready there. An install was then
-// taken back too late, and keeps the voter away (invariant I15).
-func restarts(status *facts.NodeStatus, node *facts.Node) bool {
+// isRestarting reports whether a node runs an etcd pod that is not Ready, of another revision than its status names. That
+// happens when an install is cancelled after it has written the manifest; the voter is still away (invariant I15).
+func isRestarting(status *facts.NodeStatus, node *facts.Node) bool {
 	pod := podOn(node)
 	return pod.Revision != status.Current && !pod.Ready.Holds() && !pod.Present.Fails()
 }
 
-// otherVoterNode returns the first such node by name. Nobody waits for a node that is lost: its voter counts as down.
-func otherVoterNode(v *facts.View, name facts.NodeName, such func(*facts.NodeStatus, *facts.Node) bool) (first facts.NodeName) {
+// otherVoterNode returns the first node, by name, that may host a voter and matches. It skips a lost node, whose voter
+// counts as down.
+func otherVoterNode(v *facts.View, name facts.NodeName, matches func(*facts.NodeStatus, *facts.Node) bool) (first facts.NodeName) {
 	for i := range v.NodeStatuses {
 		status := &v.NodeStatuses[i]
 		node := v.Node(status.Node)
-		if status.Node == name || first != "" && first < status.Node || node.Lost() || !such(status, node) {
+		if status.Node == name || first != "" && first < status.Node || node.Lost() || !matches(status, node) {
 			continue
 		}
 		if hosts, _ := v.VoterOn(status.Node); !hosts.Fails() {
@@ -200,22 +202,23 @@ func overridesHold(v *facts.View, purpose Purpose, name facts.NodeName, hold *fa
 	return voter.IsDown() && (!stoppedOnPurpose || v.HealthyVoters < max(v.Voters-1, facts.Quorum(v.Voters)))
 }
 
-// defragmentation keeps rule R18.1: it can wait, so every voter must be there and stay.
-func (q *question) defragmentation() reason.Finding {
+// checkDefragmentation is stricter than quorum needs, because a defragmentation can wait: every voter must be up and stay
+// up (rule R18.1).
+func (q *question) checkDefragmentation() reason.Finding {
 	if !SparesOne(q.Voters) {
 		return reason.Finding{Reason: reason.DefragmentedAtStart}
 	}
 	if hold := q.HoldOn(q.node); hold != nil {
-		return with(q.about(reason.DefragmentationHeld), hold.Label())
+		return withOther(q.aboutMember(reason.DefragmentationHeld), hold.Label())
 	}
 	for _, m := range q.SortedMembers {
 		if !m.Learner && !q.staysUp(m) {
-			return with(q.about(reason.DefragmentationWaitsForVoter), m.Label())
+			return withOther(q.aboutMember(reason.DefragmentationWaitsForVoter), m.Label())
 		}
 	}
 	if busy := InstallBeside(q.View, ""); busy != "" {
-		return with(q.about(reason.DefragmentationWaits), "node "+string(busy)+" is installing a revision")
+		return withOther(q.aboutMember(reason.DefragmentationWaits), "node "+string(busy)+" is installing a revision")
 	}
-	staying, _ := q.others(q.staysUp)
-	return cmp.Or(otherCall(q.View, q.subject, facts.CallDefragment), q.without(staying))
+	staying, _ := q.otherVoters(q.staysUp)
+	return cmp.Or(checkNoOtherCall(q.View, q.subject, facts.CallDefragment), q.checkRemainingVoters(staying))
 }

@@ -16,13 +16,13 @@ func Masters(v *facts.View, without *facts.HostedMember) (have, need int) {
 	return have, (v.Desired.Replicas + 1) / 2
 }
 
-// rolesRemain keeps a spare arbiter from standing in for a master, and a spare master from standing in for the arbiter
+// checkRemainingRoles keeps a spare arbiter from standing in for a master, and a spare master from standing in for the arbiter
 // that breaks the tie between zones (rule R6.3).
-func (q *question) rolesRemain() reason.Finding {
+func (q *question) checkRemainingRoles() reason.Finding {
 	masters, need := Masters(q.View, q.subject)
 	if !IsArbiter(q.View, q.subject) {
 		if masters < need {
-			return counting(q.about(reason.WaitingForReplacementMaster), masters, need)
+			return withCounts(q.aboutMember(reason.WaitingForReplacementMaster), masters, need)
 		}
 		return reason.Finding{}
 	}
@@ -31,7 +31,7 @@ func (q *question) rolesRemain() reason.Finding {
 	}
 	before, _ := q.QuorumZone(nil)
 	if after, _ := q.QuorumZone(q.subject); before == "" && after != "" {
-		return with(q.about(reason.WaitingForReplacementArbiter), after)
+		return withOther(q.aboutMember(reason.WaitingForReplacementArbiter), after)
 	}
 	return reason.Finding{}
 }

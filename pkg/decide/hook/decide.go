@@ -5,6 +5,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 // Deprecated: use decide.About, or DecideView for this core alone.
@@ -93,7 +94,7 @@ func decideHook(v *facts.View, machine *facts.Machine, hosting facts.Fact, membe
 }
 
 // drainTimeout is how long pods and their budgets can hold a Machine of Cluster API (rule R4.11).
-const drainTimeout = 10 * time.Minute
+const drainTimeout = timeouts.Drain
 
 // release removes the hook of a Machine without a member. No pod can stop on a node that is not Ready, and a node that
 // has a member or another Machine is not this Machine's to drain.

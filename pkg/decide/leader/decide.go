@@ -3,20 +3,20 @@ package leader
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 const (
 	// factor is how many times longer the leader's best period must be than the worst one of its successor.
 	factor = 4
 	// interval is the least time between two moves.
-	interval = 30 * time.Minute
+	interval = timeouts.LeaderMoveInterval
 	// noReturn is how long a member gets no leadership after it was moved away. Its disk may be slow only while it leads.
-	noReturn = 24 * time.Hour
+	noReturn = timeouts.LeaderReturn
 )
 
 // Decision is a move of leadership, or the reason why the leader stays.

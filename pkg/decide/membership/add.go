@@ -12,7 +12,7 @@ import (
 // stop the others (rule R5.4). A member is only ever added as a learner (invariant I3).
 func (p *draft) considerAdds() {
 	for _, node := range p.SortedNodes {
-		if !node.ControlPlane || !node.Present.Holds() || p.addressIsMember(node) || p.followsAddress(string(node.Name)) {
+		if !node.ControlPlane || !node.Present.Holds() || p.hasMemberAddress(node) || p.hasAddressChange(string(node.Name)) {
 			continue
 		}
 		t := Target{Node: node.Name}
@@ -20,8 +20,8 @@ func (p *draft) considerAdds() {
 		if machine != nil {
 			t.Machine = machine.Name
 		}
-		if no := p.judgeAdd(node, machine, ambiguous); no.Reason != "" {
-			p.refuse(AddLearner, t, no)
+		if refusal := p.checkAdd(node, machine, ambiguous); refusal.Reason != "" {
+			p.refuse(AddLearner, t, refusal)
 			continue // The other nodes are still judged: rule R5.4.
 		}
 		p.allow(candidate{Action: AddLearner, Target: t, peerURL: facts.PeerURL(node.PeerAddress),
@@ -29,12 +29,12 @@ func (p *draft) considerAdds() {
 	}
 }
 
-// addressIsMember: a peer URL of some member has one of the node's addresses, so the node already has its member.
-func (p *draft) addressIsMember(node *facts.Node) bool {
+// hasMemberAddress reports whether a node already has a member: one with an address of the node in its peer URLs.
+func (p *draft) hasMemberAddress(node *facts.Node) bool {
 	return slices.ContainsFunc(p.SortedMembers, func(m *facts.HostedMember) bool { return facts.Share(node.Addresses, m.PeerAddresses) })
 }
 
-func (p *draft) judgeAdd(node *facts.Node, machine *facts.Machine, ambiguous bool) reason.Finding {
+func (p *draft) checkAdd(node *facts.Node, machine *facts.Machine, ambiguous bool) reason.Finding {
 	name := string(node.Name)
 	for _, m := range p.SortedMembers {
 		switch {
@@ -48,8 +48,8 @@ func (p *draft) judgeAdd(node *facts.Node, machine *facts.Machine, ambiguous boo
 		if ambiguous {
 			return reason.Finding{Reason: reason.OwnerAmbiguous, Subject: name, Other: facts.SeveralMachines}
 		}
-		if no := machineHolds(machine, name); no.Reason != "" {
-			return no
+		if refusal := checkMachineHooked(machine, name); refusal.Reason != "" {
+			return refusal
 		}
 	}
 	if !node.PeerAddress.IsValid() {
@@ -59,18 +59,19 @@ func (p *draft) judgeAdd(node *facts.Node, machine *facts.Machine, ambiguous boo
 		return reason.Finding{Reason: reason.NodeDeleting, Subject: name}
 	}
 	return cmp.Or(
-		p.noStrayAlarm(nil),
-		p.nodesAreMeantToJoin(name),
-		nodeStays(node),
-		p.hostCanJoin(node),
-		podWaitsToJoin(node),
-		p.formerGuardIsGone(name),
-		p.membersBearAdd(name),
+		p.checkNoStrayAlarm(nil),
+		p.checkNodeCount(name),
+		checkNodeSchedulable(node),
+		p.checkHostCanJoin(node),
+		checkPodWaitsToJoin(node),
+		p.checkFormerGuardGone(name),
+		p.checkMembersForAdd(name),
 	)
 }
 
-// podWaitsToJoin: the etcd container runs and waits, not ready, until its peer URL is in the member list (rule R5.1).
-func podWaitsToJoin(node *facts.Node) reason.Finding {
+// checkPodWaitsToJoin refuses until the etcd container runs and waits for its peer URL to appear in the member list. A
+// learner that is added earlier and never starts would keep other nodes from joining (rule R5.1).
+func checkPodWaitsToJoin(node *facts.Node) reason.Finding {
 	pod, name := node.Etcd, string(node.Name)
 	switch {
 	case !pod.Present.Holds():
@@ -85,9 +86,10 @@ func podWaitsToJoin(node *facts.Node) reason.Finding {
 	return reason.Finding{}
 }
 
-// formerGuardIsGone: the guard of a member that was removed here would be ready as soon as the learner runs, before the budget
-// counts it, and a drain could take a vote (invariant I10). It is deleted by rule R7.4.
-func (p *draft) formerGuardIsGone(node string) reason.Finding {
+// checkFormerGuardGone refuses while the node still has the guard of a removed member. That guard would turn Ready as
+// soon as the learner runs, before the budget is raised for it, and would allow one eviction too many (invariant I10).
+// Rule R7.4 deletes it.
+func (p *draft) checkFormerGuardGone(node string) reason.Finding {
 	unknown := !p.GuardList.Holds() && p.GuardsWanted()
 	if unknown || slices.ContainsFunc(p.SortedGuards, func(g *facts.Guard) bool { return string(g.Node) == node && !g.Deleting }) {
 		return reason.Finding{Reason: reason.WaitingForFormerGuard, Subject: node}
@@ -95,8 +97,8 @@ func (p *draft) formerGuardIsGone(node string) reason.Finding {
 	return reason.Finding{}
 }
 
-// membersBearAdd: one joining member at a time (but see rule R5.7), and only while every voter is healthy.
-func (p *draft) membersBearAdd(name string) reason.Finding {
+// checkMembersForAdd allows one joining member at a time (but see rule R5.7), and only while every voter is healthy.
+func (p *draft) checkMembersForAdd(name string) reason.Finding {
 	for _, m := range p.SortedMembers {
 		if m.Learner && !(m.IsHealthy() && p.takesSecondLearner()) {
 			return reason.Finding{Reason: reason.WaitingForOtherLearner, Subject: name, Other: m.Label()}

@@ -16,7 +16,7 @@ func (p *draft) considerAddresses() {
 		to := p.newAddress(m)
 		if !to.IsValid() {
 			// Nothing else would report a node that has another member's address.
-			if node := movedNode(p.View, m); node != nil && !m.IsHealthy() && p.addressIsMember(node) {
+			if node := movedNode(p.View, m); node != nil && !m.IsHealthy() && p.hasMemberAddress(node) {
 				p.warn(targetOf(m), addressChanged(m))
 			}
 			continue
@@ -26,7 +26,7 @@ func (p *draft) considerAddresses() {
 			continue
 		}
 		t, url := targetOf(m), facts.PeerURL(to)
-		if holder := p.holderOf(to, m); holder != nil {
+		if holder := p.memberWithAddress(to, m); holder != nil {
 			// The removal of a learner needs a healthy quorum, which may need this voter.
 			if !p.waitsInCircle(m) && !p.isMovedLearner(holder) {
 				p.refuse(UpdatePeerURL, t, reason.Finding{Reason: reason.PeerURLInUse, Subject: m.Name, Other: holder.Label()})
@@ -72,7 +72,7 @@ func RestartWaits(v *facts.View, node facts.NodeName) bool {
 // the Node's host reports that it has the member's data.
 func (p *draft) newAddress(m *facts.HostedMember) netip.Addr {
 	if len(m.PeerAddresses) == 1 && slices.Contains(m.PeerURLs, facts.ProvisionalPeerURL(m.PeerAddresses[0])) &&
-		p.holderOf(m.PeerAddresses[0], m) == nil {
+		p.memberWithAddress(m.PeerAddresses[0], m) == nil {
 		return m.PeerAddresses[0]
 	}
 	switch node := movedNode(p.View, m); {
@@ -84,8 +84,8 @@ func (p *draft) newAddress(m *facts.HostedMember) netip.Addr {
 	return netip.Addr{}
 }
 
-// holderOf returns a member other than m that has an address in its peer URLs, or nil.
-func (p *draft) holderOf(address netip.Addr, m *facts.HostedMember) *facts.HostedMember {
+// memberWithAddress returns a member other than m that has an address in its peer URLs, or nil.
+func (p *draft) memberWithAddress(address netip.Addr, m *facts.HostedMember) *facts.HostedMember {
 	return facts.First(p.SortedMembers, func(other *facts.HostedMember) bool {
 		return other != m && slices.Contains(other.PeerAddresses, address)
 	})
@@ -95,7 +95,7 @@ func (p *draft) holderOf(address netip.Addr, m *facts.HostedMember) *facts.Hoste
 func (p *draft) waitsInCircle(m *facts.HostedMember) bool {
 	next := m
 	for range p.SortedMembers {
-		if next = p.holderOf(p.newAddress(next), next); next == nil || next == m {
+		if next = p.memberWithAddress(p.newAddress(next), next); next == nil || next == m {
 			break
 		}
 	}
@@ -106,8 +106,8 @@ func (p *draft) isMovedLearner(m *facts.HostedMember) bool {
 	return m.Learner && p.newAddress(m).IsValid()
 }
 
-// followsAddress reports whether the member with a name can be updated now, or removed for its new address.
-func (p *draft) followsAddress(name string) bool {
+// hasAddressChange reports whether the member with a name can be updated now, or removed for its new address.
+func (p *draft) hasAddressChange(name string) bool {
 	return slices.ContainsFunc(p.allowed, func(c candidate) bool {
 		return c.Name == name && (c.Action == UpdatePeerURL || c.Reason == reason.RemovingMovedLearner)
 	})

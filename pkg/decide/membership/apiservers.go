@@ -16,8 +16,8 @@ const (
 	kubeAPIServer = "openshift-kube-apiserver"
 )
 
-// kinds names the API servers by their namespaces.
-var kinds = map[string]string{
+// apiServerNames names the API servers by their namespaces.
+var apiServerNames = map[string]string{
 	kubeAPIServer: "kube-apiserver", "openshift-apiserver": "openshift-apiserver", "openshift-oauth-apiserver": "oauth-apiserver",
 }
 
@@ -31,19 +31,19 @@ type apiServer struct {
 	localhost bool
 }
 
-// apiServersKnowTheRest keeps rule R6.2: every API server that may serve connects to enough of the voters that would remain.
-// Of several that do not, it names one that would be left with none, since no exception helps there.
-func (p *draft) apiServersKnowTheRest(m *facts.HostedMember) reason.Finding {
+// checkAPIServerEndpoints refuses until every API server that may serve knows enough of the voters that would remain
+// (rule R6.2). It prefers to name one that would be left with none, since no exception helps there.
+func (p *draft) checkAPIServerEndpoints(m *facts.HostedMember) reason.Finding {
 	if p.APIServers == facts.Unknown || p.APIServerPodsUnknown {
-		return about(m, reason.APIServersUnknown)
+		return aboutMember(m, reason.APIServersUnknown)
 	}
 	var first reason.Finding
 	for _, server := range p.apiServers() {
-		no := p.judgeAPIServer(server, m)
-		if no.Reason == reason.APIServerNeedsLeavingMember {
-			return no
+		refusal := p.checkAPIServer(server, m)
+		if refusal.Reason == reason.APIServerNeedsLeavingMember {
+			return refusal
 		}
-		first = cmp.Or(first, no)
+		first = cmp.Or(first, refusal)
 	}
 	return first
 }
@@ -75,10 +75,10 @@ func (p *draft) apiServers() (all []apiServer) {
 	return slices.DeleteFunc(all, func(s apiServer) bool { return p.Node(s.node).Lost() })
 }
 
-// judgeAPIServer keeps invariant I18. It asks for two remaining voters, so that one may restart. It asks for only one where
+// checkAPIServer keeps invariant I18. It asks for two remaining voters, so that one may restart. It asks for only one where
 // the second would cost more than it is worth: the API server leaves too, its rollout cannot come before this removal,
 // or an administrator has removed the hook.
-func (p *draft) judgeAPIServer(s apiServer, m *facts.HostedMember) reason.Finding {
+func (p *draft) checkAPIServer(s apiServer, m *facts.HostedMember) reason.Finding {
 	blockers := p.rolloutBlockers(s.namespace)
 	oneIsEnough := p.nodeLeaves(s.node) || m.Machine.Hook == facts.HookMissing ||
 		slices.ContainsFunc(blockers, func(node facts.NodeName) bool { return p.waitsForRemoval(node, s.namespace, m) })
@@ -97,19 +97,19 @@ func (p *draft) judgeAPIServer(s apiServer, m *facts.HostedMember) reason.Findin
 		// It loses nothing.
 		return reason.Finding{}
 	}
-	no := reason.Finding{Subject: m.Label(), Other: kinds[s.namespace] + " on node " + string(s.node), Have: have, Need: need}
+	refusal := reason.Finding{Subject: m.Label(), Other: apiServerNames[s.namespace] + " on node " + string(s.node), Have: have, Need: need}
 	switch {
 	case slices.Contains(blockers, m.NodeName):
-		no.Reason = reason.APIServerNeedsLeavingMember
+		refusal.Reason = reason.APIServerNeedsLeavingMember
 	case s.namespace == kubeAPIServer && (len(blockers) == 0 || blockers[0] == s.node):
-		no.Reason, no.Other = reason.WaitingForAPIServer, string(s.node)
+		refusal.Reason, refusal.Other = reason.WaitingForAPIServer, string(s.node)
 	case len(blockers) > 0:
-		no.Reason = reason.APIServerRolloutWaitsForNode
-		no.Other += ", whose rollout is waiting for node " + string(blockers[0])
+		refusal.Reason = reason.APIServerRolloutWaitsForNode
+		refusal.Other += ", whose rollout is waiting for node " + string(blockers[0])
 	default:
-		no.Reason = reason.WaitingForAPIServerPod
+		refusal.Reason = reason.WaitingForAPIServerPod
 	}
-	return no
+	return refusal
 }
 
 // rolloutBlockers returns the nodes, in order, that the rollout of one kind of API server does not get past for now.

@@ -9,8 +9,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// causes are the Reasons for the codes that have a remedy of their own.
-var causes = map[facts.HostCode]reason.Reason{
+// hostCodeReasons are the Reasons for the codes that have a remedy of their own.
+var hostCodeReasons = map[facts.HostCode]reason.Reason{
 	facts.HostDisabled:             reason.EtcdDisabled,
 	facts.HostDiskFull:             reason.EtcdDiskFull,
 	facts.HostDiskNotWritable:      reason.EtcdDiskNotWritable,
@@ -39,7 +39,7 @@ func Cause(v *facts.View, node *facts.Node) reason.Finding {
 	if machine, _ := v.MachineOfNode(node); machine != nil && machine.Deleting {
 		return reason.Finding{}
 	}
-	why := cmp.Or(causes[code], reason.EtcdDoesNotStart)
+	why := cmp.Or(hostCodeReasons[code], reason.EtcdDoesNotStart)
 	return reason.Finding{Reason: why, Subject: string(node.Name), Other: node.Etcd.CauseMessage}
 }
 
@@ -91,8 +91,9 @@ func (p *draft) warnOfCauses() {
 	}
 }
 
-// hostCanJoin: a learner that cannot start would keep every other node from joining (rule R5.1).
-func (p *draft) hostCanJoin(node *facts.Node) reason.Finding {
+// checkHostCanJoin refuses a host that reports why etcd cannot start. Its learner would keep every other node from
+// joining (rule R5.1).
+func (p *draft) checkHostCanJoin(node *facts.Node) reason.Finding {
 	switch cause := Cause(p.View, node); cause.Reason {
 	case reason.EtcdDisabled, reason.EtcdDiskFull, reason.EtcdDiskNotWritable, reason.EtcdWaitsForRoom,
 		reason.EtcdDataNotMounted, reason.EtcdDataOfAnotherCluster:

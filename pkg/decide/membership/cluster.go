@@ -49,9 +49,9 @@ func (p *draft) strayAlarms() []reason.Finding {
 	return found
 }
 
-// noStrayAlarm holds back every change that can wait: while etcd rejects writes, the API servers cannot be told of it
+// checkNoStrayAlarm holds back every change that can wait: while etcd rejects writes, the API servers cannot be told of it
 // (rule R10.1).
-func (p *draft) noStrayAlarm(*facts.HostedMember) reason.Finding {
+func (p *draft) checkNoStrayAlarm(*facts.HostedMember) reason.Finding {
 	if alarms := p.strayAlarms(); len(alarms) > 0 {
 		return alarms[0]
 	}
@@ -75,9 +75,9 @@ func (p *draft) surplusNodes() reason.Finding {
 	return reason.Finding{Reason: reason.TooManyControlPlaneNodes, Have: staying, Need: p.Desired.Replicas}
 }
 
-// nodesAreMeantToJoin: without the Machine API a label alone makes a control-plane node. If too many Nodes have it, some are
-// probably workers, so none joins unless a voter is missing (rule R5.1).
-func (p *draft) nodesAreMeantToJoin(subject string) reason.Finding {
+// checkNodeCount protects a cluster without the Machine API, where a label alone makes a control-plane node. If too many
+// Nodes have the label, some are probably workers, so none joins unless a voter is missing (rule R5.1).
+func (p *draft) checkNodeCount(subject string) reason.Finding {
 	if p.MachineAPI.Holds() || p.Voters < p.Desired.Replicas {
 		return reason.Finding{}
 	}

@@ -35,15 +35,15 @@ func DecideView(v *facts.View) Decision {
 	return decision
 }
 
-// draft is one decision in the making.
+// draft collects the changes that are allowed and refused, until one is chosen.
 type draft struct {
 	*facts.View
 	allowed  []candidate
 	refused  []Refusal
 	warnings []Warning
-	// next is the healthy voter whose removal waits for ConfigMap etcd-endpoints alone, or for nothing.
-	next *facts.HostedMember
-	plan Endpoints
+	// nextToRemove is the healthy voter whose removal waits at most for the etcd-endpoints ConfigMap.
+	nextToRemove  *facts.HostedMember
+	endpointsPlan Endpoints
 }
 
 // candidate is an action that every rule allows.
@@ -57,25 +57,26 @@ type candidate struct {
 	permit  gate.Permit
 }
 
-// condition returns the objection that a member gives to a change, or the zero Finding when it gives none.
-type condition func(*facts.HostedMember) reason.Finding
+// memberCheck returns why a member must not be changed, or the zero Finding if it has no objection. All functions named
+// check... answer in that way.
+type memberCheck func(*facts.HostedMember) reason.Finding
 
-func firstObjection(m *facts.HostedMember, conditions ...condition) reason.Finding {
-	for _, ask := range conditions {
-		if no := ask(m); no.Reason != "" {
-			return no
+func firstRefusal(m *facts.HostedMember, checks ...memberCheck) reason.Finding {
+	for _, ask := range checks {
+		if refusal := ask(m); refusal.Reason != "" {
+			return refusal
 		}
 	}
 	return reason.Finding{}
 }
 
-// about is a finding about one member alone.
-func about(m *facts.HostedMember, why reason.Reason) reason.Finding {
+// aboutMember is a finding about one member alone.
+func aboutMember(m *facts.HostedMember, why reason.Reason) reason.Finding {
 	return reason.Finding{Reason: why, Subject: m.Label()}
 }
 
 func (p *draft) decide() Decision {
-	if why := p.cannotJudge(); why.Reason != "" {
+	if why := p.checkClusterKnown(); why.Reason != "" {
 		p.warnOfStaleEndpoints()
 		return Decision{Action: Wait, Finding: why, Endpoints: Endpoints{Stay: why.Reason != reason.ExternalEtcdInCharge && p.endpointsLackOne()}}
 	}
@@ -88,26 +89,26 @@ func (p *draft) decide() Decision {
 	p.considerPromotions()
 	p.considerAdds()
 	p.waitForMigrations()
-	d := p.choose()
+	d := p.chooseOneChange()
 	p.warnOfEvenVoters(&d)
-	d.Endpoints = p.plan
-	if d.Action == Wait && p.next != nil && d.Member == p.next.ID && d.Reason == reason.WaitingForEndpoints {
+	d.Endpoints = p.endpointsPlan
+	if d.Action == Wait && p.nextToRemove != nil && d.Member == p.nextToRemove.ID && d.Reason == reason.WaitingForEndpoints {
 		// The transfer needs a pass of its own, and this one only waits.
-		d.MoveLeaderTo = p.nextLeader(p.next)
+		d.MoveLeaderTo = p.nextLeader(p.nextToRemove)
 	}
 	return d
 }
 
-// choose takes one of the changes that are allowed, and none beside a defragmentation (rule R18.2).
-func (p *draft) choose() Decision {
+// chooseOneChange takes one of the changes that are allowed, and none beside a defragmentation (rule R18.2).
+func (p *draft) chooseOneChange() Decision {
 	if away := p.Member(p.Defragmenting); away != nil {
 		for _, c := range p.allowed {
 			p.refuse(c.Action, c.Target, reason.Finding{Reason: reason.WaitingForDefragmentation, Subject: p.label(c.Target), Other: away.Label()})
 		}
-		return p.wait()
+		return p.decideToWait()
 	}
 	if len(p.allowed) == 0 {
-		return p.wait()
+		return p.decideToWait()
 	}
 	chosen := slices.MinFunc(p.allowed, compareCandidates)
 	for _, c := range p.allowed {
@@ -124,9 +125,9 @@ func (p *draft) choose() Decision {
 	return d
 }
 
-// cannotJudge returns what is not known about the cluster as a whole, or who else is in charge; every action rests on it
+// checkClusterKnown returns what is not known about the cluster as a whole, or who else is in charge; every action rests on it
 // (invariant I4).
-func (p *draft) cannotJudge() reason.Finding {
+func (p *draft) checkClusterKnown() reason.Finding {
 	switch {
 	case !p.MemberList.Holds():
 		return reason.Finding{Reason: reason.MemberListUnknown}
@@ -148,26 +149,26 @@ func (p *draft) cannotJudge() reason.Finding {
 	return reason.Finding{}
 }
 
-// warnOfAlarms: rule R10.1, CORRUPT makes a member unhealthy, NOSPACE is a warning.
+// warnOfAlarms reports the CORRUPT and NOSPACE alarms of each member (rule R10.1).
 func (p *draft) warnOfAlarms() {
 	for _, m := range p.SortedMembers {
 		t := targetOf(m)
 		if m.Corrupt.Holds() {
-			p.warn(t, about(m, reason.MemberCorrupt))
+			p.warn(t, aboutMember(m, reason.MemberCorrupt))
 		}
 		if m.NoSpace.Holds() {
-			p.warn(t, about(m, reason.MemberOutOfSpace))
+			p.warn(t, aboutMember(m, reason.MemberOutOfSpace))
 		}
 	}
 }
 
-// wait makes the decision to do nothing now. Its headline is the first refusal: what a deleting Machine or a lost member
+// decideToWait makes the decision to do nothing now. Its headline is the first refusal: what a deleting Machine or a lost member
 // waits for comes before what a learner waits for, and that before what a node waits for. Each of them stays among the
 // refused, so that no wait is silent (L4).
-func (p *draft) wait() Decision {
+func (p *draft) decideToWait() Decision {
 	refused := p.sortedRefusals()
 	for _, first := range refused {
-		if isWaited(first) {
+		if isRealWait(first) {
 			return Decision{Action: Wait, Target: first.Target, Finding: first.Finding, Refused: refused}
 		}
 	}
@@ -178,21 +179,21 @@ func (p *draft) wait() Decision {
 	return Decision{Action: Wait, Refused: refused, Finding: why}
 }
 
-// isWaited: a node whose Machine or Node is about to go gets no member and waits for none.
-func isWaited(r Refusal) bool {
+// isRealWait is false for a node that is being deleted. It gets no member, and nothing waits for that.
+func isRealWait(r Refusal) bool {
 	return r.Action != AddLearner || r.Reason != reason.MachineDeleting && r.Reason != reason.NodeDeleting
 }
 
 func (p *draft) sortedRefusals() []Refusal {
 	slices.SortStableFunc(p.refused, func(a, b Refusal) int {
-		return cmp.Or(cmp.Compare(rank(a.Action), rank(b.Action)), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Node, b.Node), cmp.Compare(a.Member, b.Member))
+		return cmp.Or(cmp.Compare(actionRank(a.Action), actionRank(b.Action)), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Node, b.Node), cmp.Compare(a.Member, b.Member))
 	})
 	return p.refused
 }
 
 func compareCandidates(a, b candidate) int {
 	return cmp.Or(
-		cmp.Compare(rank(a.Action), rank(b.Action)),
+		cmp.Compare(actionRank(a.Action), actionRank(b.Action)),
 		a.order.compare(b.order),
 		cmp.Compare(a.Name, b.Name),
 		cmp.Compare(a.Node, b.Node),
@@ -200,8 +201,8 @@ func compareCandidates(a, b candidate) int {
 	)
 }
 
-// rank orders kinds of change: update before remove before promote before add (rule R6).
-func rank(a Action) int {
+// actionRank orders kinds of change: update before remove before promote before add (rule R6).
+func actionRank(a Action) int {
 	switch a {
 	case UpdatePeerURL:
 		return -1

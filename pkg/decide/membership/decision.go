@@ -56,7 +56,7 @@ type Decision struct {
 type Endpoints struct {
 	// Without is the voter that is no longer named, since its removal waits for nothing else; 0 when there is none.
 	Without facts.MemberID
-	// Stay: the ConfigMap lacks one voter and is left as it is, until it can change once for all.
+	// Stay: the ConfigMap lacks one voter and is left as it is, until one update can add the new voter and drop the old.
 	Stay bool
 }
 

@@ -7,25 +7,25 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// takesSecondLearner: a single node that grows lets both new members catch up before either votes (rule R5.7).
+// takesSecondLearner is true while a single node grows, where both new members catch up before either votes (rule R5.7).
 func (p *draft) takesSecondLearner() bool {
 	return p.Learners == 1 && p.Desired.Replicas >= facts.GrownSize && p.AvoidsTwoVoters()
 }
 
-// thirdCanFollow holds back the second vote until another learner could be promoted too (rule R5.7). etcd with two voters stops
+// checkThirdCanFollow holds back the second vote until another learner could be promoted too (rule R5.7). etcd with two voters stops
 // when either fails, so that state should last for one pass.
-func (p *draft) thirdCanFollow(m *facts.HostedMember) reason.Finding {
+func (p *draft) checkThirdCanFollow(m *facts.HostedMember) reason.Finding {
 	if !p.AvoidsTwoVoters() {
 		return reason.Finding{}
 	}
 	if p.Desired.Replicas == 1 {
-		return about(m, reason.SingleNodeKeepsOneVoter)
+		return aboutMember(m, reason.SingleNodeKeepsOneVoter)
 	}
 	if !slices.ContainsFunc(p.SortedMembers, func(third *facts.HostedMember) bool {
 		migrates := third.Machine != nil && third.Machine.Migrating
-		return third != m && third.Learner && !migrates && p.judgePromotion(third).Reason == ""
+		return third != m && third.Learner && !migrates && p.checkPromotion(third).Reason == ""
 	}) {
-		return about(m, reason.WaitingForThirdMember)
+		return aboutMember(m, reason.WaitingForThirdMember)
 	}
 	// So far the only voter could be drained or restarted at any time. With the second vote, that would hold up the third.
 	first := p.SortedMembers[slices.IndexFunc(p.SortedMembers, func(m *facts.HostedMember) bool { return !m.Learner })]

@@ -1,6 +1,10 @@
 package reason
 
-import "time"
+import (
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
+)
 
 // Rule is the id of a rule of docs/rules.md, such as "R6.3".
 type Rule string
@@ -785,7 +789,7 @@ var Entries = []Entry{
 		Message: "learner {subject} has an alarm, or its alarms could not be read",
 		Unblock: "check `etcdctl alarm list`; for NOSPACE, see docs/troubleshooting.md#the-database-is-full", DegradedAfter: 10 * time.Minute},
 	{Reason: LearnerStalled, Rule: R5_3, Group: "Membership: promotions and adds that wait",
-		Message:    "learner {subject} has made no progress for 5 minutes",
+		Message:    "learner {subject} has made no progress for " + timeouts.Text(timeouts.StalledLearner),
 		Unblock:    "check the etcd pod on its node with `oc get pods -n openshift-etcd -o wide`",
 		LastResort: "to start over with another host, {destroy}",
 		Destroys:   LosesHost, DegradedAfter: AtOnce},
@@ -895,7 +899,7 @@ var Entries = []Entry{
 		Destroys:   LosesMember, DestroysOther: true, DegradedAfter: 10 * time.Minute},
 	{Reason: ChangeOutcomeUnknown, Rule: R10_2, Group: "Membership: changes that are decided and not made yet",
 		Message: "the membership change of {subject} is waiting because the outcome of an earlier change is not known",
-		Unblock: "wait; the operator continues when two member lists, read 10 seconds apart, agree", DegradedAfter: 10 * time.Minute},
+		Unblock: "wait; the operator continues when two member lists, read " + timeouts.Text(timeouts.ListSettle) + " apart, agree", DegradedAfter: 10 * time.Minute},
 	{Reason: LeaderUnknown, Rule: R5_2, Group: "Membership: changes that are decided and not made yet",
 		Message: "the promotion of {subject} is waiting: the voters do not agree on a leader, or the leader does not answer",
 		Unblock: "wait; etcd elects a leader", DegradedAfter: 10 * time.Minute},
@@ -959,7 +963,7 @@ var Entries = []Entry{
 		Unblock: Nothing},
 	{Reason: DrainingNode, Rule: R4_11, Group: "Hooks",
 		Message: "Machine {subject} no longer hosts a member, and the operator is draining node {other} because Cluster API would not",
-		Unblock: "wait, for at most 10 minutes; `oc get pods -A --field-selector spec.nodeName={other}` shows the pods that are left"},
+		Unblock: "wait, for at most " + timeouts.Text(timeouts.Drain) + "; `oc get pods -A --field-selector spec.nodeName={other}` shows the pods that are left"},
 	{Reason: DrainTimedOut, Rule: R4_11, Group: "Hooks",
 		Message: "the deletion hook is being removed from Machine {subject}, although the drain of node {other} did not finish " +
 			"in 10 minutes",
@@ -1241,11 +1245,11 @@ var Entries = []Entry{
 		Message: "the certificate in the {subject} Secret in openshift-etcd is overdue for renewal: it expires on {other}",
 		Unblock: "see the EtcdCertSignerControllerProgressing condition in `oc describe etcd cluster`", DegradedAfter: 6 * time.Hour},
 	{Reason: DiskSlow, Rule: R18_5, Group: "Slow disks",
-		Message: "the disk with /var/lib/etcd on {subject} is slow: its WAL syncs have averaged 25 ms or more for at least 2 minutes",
+		Message: "the disk with /var/lib/etcd on {subject} is slow: its WAL syncs have averaged " + timeouts.Text(timeouts.SlowSync) + " or more for at least " + timeouts.Text(timeouts.SyncWindow),
 		Unblock: "run `iostat -x 5` on {subject} to see how busy the disk is, and give etcd a dedicated or faster one"},
 	{Reason: SyncTimesUnknown, Rule: R18_5, Group: "Slow disks",
 		Message: "not every voter's host reports its WAL sync times",
-		Unblock: "wait until each member has run this release for 3 minutes; if it lasts, check that the operator pod can reach " +
+		Unblock: "wait until each member has run this release for " + timeouts.Text(timeouts.SyncWindow+time.Minute) + "; if it lasts, check that the operator pod can reach " +
 			"port 9980 on the control-plane nodes"},
 	{Reason: LeaderNotSlow, Rule: R18_5, Group: "Slow disks",
 		Message: "the leader's disk is not known to be slow",
@@ -1267,10 +1271,10 @@ var Entries = []Entry{
 			"its guard pod is ready",
 		Unblock: "check {other} with `oc get nodes` and `oc get pods -n openshift-etcd -o wide`"},
 	{Reason: LeaderMoveTooEarly, Rule: R18_5, Group: "Slow disks",
-		Message: "{subject} stays the leader: the operator tries at most one move in 30 minutes",
+		Message: "{subject} stays the leader: the operator tries at most one move in " + timeouts.Text(timeouts.LeaderMoveInterval),
 		Unblock: "wait; `oc get configmap etcd-leader-moves -n openshift-etcd -o yaml` has the time of the last one"},
 	{Reason: LeaderDoesNotMoveBack, Rule: R18_5, Group: "Slow disks",
-		Message: "{subject} stays the leader: {other} is faster, but leadership does not return to a disk for 24 hours after it has left",
+		Message: "{subject} stays the leader: {other} is faster, but leadership does not return to a disk for " + timeouts.Text(timeouts.LeaderReturn) + " after it has left",
 		Unblock: "if the disk of {other} has been repaired, run `oc delete configmap etcd-leader-moves -n openshift-etcd`"},
 	{Reason: LeaderMovesUnknown, Rule: R18_5, Group: "Slow disks",
 		Message: "{subject} stays the leader: the etcd-leader-moves ConfigMap has an entry that is not a member ID with a time in the past",
@@ -1310,7 +1314,7 @@ var Entries = []Entry{
 		Unblock: "wait; the operator is updating the PodDisruptionBudget", DegradedAfter: 10 * time.Minute},
 	{Reason: DefragmentationWaitsForBackup, Rule: R18_1, Group: "Defragmentation",
 		Message: "the defragmentation of {subject} is waiting for a backup or a consistency check to finish",
-		Unblock: "wait; the operator waits for at most 30 minutes"},
+		Unblock: "wait; the operator waits for at most " + timeouts.Text(timeouts.DefragmentationWait)},
 	{Reason: DefragmentationWaitsForRoom, Rule: R18_1, Group: "Defragmentation",
 		Message: "{subject} is not defragmented: its disk has no room for a copy of the database",
 		Unblock: "free space on the disk with /var/lib/etcd on {subject}; it needs 1.25 times the database size in use, plus 128 MiB"},
@@ -1351,10 +1355,10 @@ var Entries = []Entry{
 		Unblock: Nothing},
 	{Reason: WaitingForOpenCall, Rule: R10_6, Group: "The gate",
 		Message: "{subject} is waiting because {other} has got no answer, and may still be carried out",
-		Unblock: "wait; the operator repeats the call, or rules it out once all voters have been healthy for 2 minutes", DegradedAfter: 30 * time.Minute},
+		Unblock: "wait; the operator repeats the call, or rules it out once all voters have been healthy for " + timeouts.Text(timeouts.OpenCall), DegradedAfter: 30 * time.Minute},
 	{Reason: OpenCallsUnknown, Rule: R10_6, Group: "The gate",
 		Message: "{subject} is waiting because the etcd-open-calls ConfigMap cannot be read",
-		Unblock: "check the API server's health; the operator clears a damaged ConfigMap once all voters have been healthy for 2 minutes", DegradedAfter: 30 * time.Minute},
+		Unblock: "check the API server's health; the operator clears a damaged ConfigMap once all voters have been healthy for " + timeouts.Text(timeouts.OpenCall), DegradedAfter: 30 * time.Minute},
 	{Reason: RestartingAtNewAddress, Rule: R5_5, Group: "The gate",
 		Message: "etcd on node {subject} is being restarted at the node's new address",
 		Unblock: "wait; drains are blocked until it answers there", DegradedAfter: 30 * time.Minute},
@@ -1440,7 +1444,7 @@ var Entries = []Entry{
 		Message: "the rotation of the {subject} CA or of its certificates is waiting for {other}",
 		Unblock: waitOrResume},
 	{Reason: RotationOverridesHold, Rule: R20_3, Group: "Holds",
-		Message: "the {subject} CA is unusable or has less than 380 days left, so its rotation and rollouts go on in spite of holds",
+		Message: "the {subject} CA is unusable or has less than " + timeouts.Text(timeouts.HoldOfCA) + " left, so its rotation and rollouts go on in spite of holds",
 		Unblock: Nothing},
 	{Reason: BackupsCurrent, Rule: R16_1, Group: "Backups",
 		Message: "the host has a backup from this hour",
@@ -1450,7 +1454,7 @@ var Entries = []Entry{
 		Unblock: Nothing},
 	{Reason: BackupFailed, Rule: R16_2, Group: "Backups",
 		Message: "the backup on this host failed: {other}",
-		Unblock: "fix the error in the message; earlier backups are kept, and the host retries every 10 minutes", DegradedAfter: 3 * time.Hour},
+		Unblock: "fix the error in the message; earlier backups are kept, and the host retries every " + timeouts.Text(timeouts.BackupRetry), DegradedAfter: 3 * time.Hour},
 	{Reason: BackupLate, Rule: R16_2, Group: "Backups",
 		Message: "node {subject} has made no successful backup since {other}",
 		Unblock: "check `oc logs -n openshift-etcd etcd-{subject} -c etcd-backup`", DegradedAfter: time.Hour},
@@ -1547,7 +1551,7 @@ var Entries = []Entry{
 		Unblock: "raise the bucket's quota, or let its lifecycle rule expire copies sooner"},
 	{Reason: OffsiteStoreSlow, Rule: R16_7, Group: "Backups",
 		Message: "the object store is too slow: {other}",
-		Unblock: "check the store's load, and the bandwidth from the control-plane nodes; a copy has 50 minutes"},
+		Unblock: "check the store's load, and the bandwidth from the control-plane nodes"},
 	{Reason: OffsiteCopyAltered, Rule: R16_7, Group: "Backups",
 		Message: "the off-site copy was damaged on its way or in the store: {other}",
 		Unblock: "check the object store and any proxy in front of it, and do not rely on that copy"},
@@ -1590,7 +1594,7 @@ var Entries = []Entry{
 		Unblock: Nothing},
 	{Reason: RestoreWaitsForHost, Rule: R17_1, Group: "Restores",
 		Message: "etcd is running on {subject} or can start there, which could cause a split brain",
-		Unblock: "run `sudo /usr/local/bin/disable-etcd.sh` on {subject}"},
+		Unblock: "run `sudo /usr/local/bin/disable-etcd.sh` on {subject}; if that host is now in another cluster, see docs/rebuild.md#restore instead"},
 	{Reason: RestoreWaitsForSilent, Rule: R17_1, Group: "Restores",
 		Message: "{subject} does not answer, and could keep the old cluster running",
 		Unblock: "run `sudo /usr/local/bin/disable-etcd.sh` on {subject}; if it is switched off, add --lost {subject}, and keep " +
@@ -1628,7 +1632,7 @@ var Entries = []Entry{
 		Message: "restored from {subject}; {have} of {need} members are back",
 		Unblock: Nothing},
 	{Reason: RestoreStalled, Rule: R17_9, Group: "Restores",
-		Message: "restored from {subject}; {have} of {need} members are back, and none has joined for 10 minutes",
+		Message: "restored from {subject}; {have} of {need} members are back, and none has joined for " + timeouts.Text(timeouts.RestoreJoin),
 		Unblock: "see the ClusterMemberControllerProgressing condition, or run `oc etcd explain`"},
 	{Reason: FormerClusterServes, Rule: R17_1, Group: "Restores",
 		Message: "split brain: the cluster from before the restore has quorum again, and serves on {subject}",

@@ -16,6 +16,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 const (
@@ -23,7 +24,7 @@ const (
 	// For startupTime after the container has started, a member that does not serve yet is checked more often.
 	startupTime, checkDuringStartup = 5 * time.Minute, 5 * time.Second
 	// retryAfter is the time after a backup that failed: another may take as much of the disk.
-	retryAfter = 10 * time.Minute
+	retryAfter = timeouts.BackupRetry
 )
 
 // Keep makes backups until ctx ends, each in a folder of its own, and prunes old ones. Once a day it restores one in a trial. No

@@ -7,6 +7,8 @@ import (
 	"strconv"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // ManifestFile is the manifest of etcd's pod, in the folder that the kubelet watches.
@@ -32,7 +34,7 @@ func RevisionOf(manifest []byte) (int, error) {
 		return 0, fmt.Errorf("parse the manifest: %w", err)
 	}
 	revision, err := strconv.Atoi(pod.Metadata.Labels["revision"])
-	if pod.Kind != "Pod" || pod.Metadata.Namespace != "openshift-etcd" || pod.Metadata.Name != "etcd" || len(pod.Spec.Containers) == 0 || err != nil {
+	if pod.Kind != "Pod" || pod.Metadata.Namespace != names.EtcdNamespace || pod.Metadata.Name != "etcd" || len(pod.Spec.Containers) == 0 || err != nil {
 		return 0, fmt.Errorf("expected the manifest of the etcd pod, got %s %s/%s with %d containers and revision %q",
 			pod.Kind, pod.Metadata.Namespace, pod.Metadata.Name, len(pod.Spec.Containers), pod.Metadata.Labels["revision"])
 	}

@@ -11,6 +11,7 @@ import (
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // check refuses a backup that does not fit this host (rule R17.6).
@@ -78,7 +79,7 @@ func (r *restoring) lineage(ctx context.Context) (ids []string) {
 	for _, a := range start.Archives(r.DataDirectory) {
 		known = append(known, a.Cluster)
 	}
-	remembered, _ := strconv.ParseUint(r.cluster.ID, 16, 64)
+	remembered, _ := names.ParseID(r.cluster.ID)
 	known = append(known, remembered, r.data.Cluster, r.last.ClusterID)
 	slices.Sort(known)
 	for _, id := range slices.Compact(known) {

@@ -6,12 +6,13 @@ import (
 	"path/filepath"
 
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // recordOffsite notes in the restored data, which the endpoint serves, where off-site copies went until now. The operator
 // stops the copies if the restored Secret says otherwise (R16.7).
 func (r *restoring) recordOffsite(ctx context.Context, endpoint string) error {
-	const namespace = "openshift-etcd"
+	const namespace = names.EtcdNamespace
 	// Settings that cannot be read make no copies either.
 	settings, _ := offsite.ReadSettings(r.Fetch.Settings)
 	if settings.Destination() == offsite.Off {

@@ -17,6 +17,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/try"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 const (
@@ -72,7 +73,7 @@ func (r *restoring) try(ctx context.Context, work string) error {
 	}
 	var replaced []uint64
 	for _, id := range known {
-		if id, err := strconv.ParseUint(id, 16, 64); err == nil && id != 0 {
+		if id, err := names.ParseID(id); err == nil && id != 0 {
 			replaced = append(replaced, id)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // The ports of a member.
@@ -157,7 +158,7 @@ func (c Config) observe(ctx context.Context, client *etcdclient.Client, heard ma
 	}
 	damaged := errors.Join(files.ReadJSON(c.remembered(ClusterFile), &cluster), files.ReadJSON(c.remembered(startedFile), &last))
 	if cluster.ID != "" {
-		if s.Cluster, err = strconv.ParseUint(cluster.ID, 16, 64); err != nil {
+		if s.Cluster, err = names.ParseID(cluster.ID); err != nil {
 			damaged = errors.Join(damaged, fmt.Errorf("read id of the cluster in %s: %w", c.remembered(ClusterFile), err))
 		}
 	}

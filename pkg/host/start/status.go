@@ -9,6 +9,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // status is a decision as the operator gets it.
@@ -48,7 +49,7 @@ func IsDisabled(hostFolder string) bool {
 	var cluster Cluster
 	// A file that cannot be read names no cluster.
 	_ = files.ReadJSON(filepath.Join(hostFolder, ClusterFile), &cluster)
-	id, err := strconv.ParseUint(cluster.ID, 16, 64)
+	id, err := names.ParseID(cluster.ID)
 	return err == nil && isDisabledIn(hostFolder, id)
 }
 

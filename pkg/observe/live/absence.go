@@ -85,7 +85,7 @@ func (l *observation) askAPIServerPods(ctx context.Context) {
 	lists, errs := make([]*corev1.PodList, len(aggregated.Namespaces)), make([]error, len(aggregated.Namespaces))
 	for i, namespace := range aggregated.Namespaces {
 		asking.Go(func() {
-			ctx, cancel := context.WithTimeout(ctx, askTimeout)
+			ctx, cancel := context.WithTimeout(ctx, liveListTimeout)
 			defer cancel()
 			lists[i], errs[i] = l.Kubernetes.CoreV1().Pods(namespace).List(ctx, byLabel(aggregated.Selector))
 		})
@@ -109,7 +109,7 @@ func (l *observation) askAPIServerPods(ctx context.Context) {
 // that, so a failure is a fault only if a removal asks for the endpoints of a pod.
 func (l *observation) readAPIServerConfig() {
 	faults := l.Faults
-	l.Objects.OpenShiftAPIServerConfig = single(l, l.apiServerConfig)
+	l.Objects.OpenShiftAPIServerConfig = readOne(l, l.apiServerConfig)
 	pods := l.Objects.APIServerPods
 	if pods == nil || !slices.ContainsFunc(pods.Items, func(p corev1.Pod) bool { return p.Namespace == aggregated.ConfigNamespace }) {
 		l.Faults = faults
@@ -140,11 +140,11 @@ func (l *observation) readMissingNodes(ctx context.Context) {
 	}
 }
 
-// readOthers asks for all Nodes, and all Machines where a Machine API works, if a member has an address that nobody of the
+// readBeyondControlPlane asks for all Nodes, and all Machines where a Machine API works, if a member has an address that nobody of the
 // control plane has (rules R6.4, R6.5). Of their answers it keeps who has such an address. It also keeps each Node whose read by
 // name failed: one that a complete list lacks counts as gone. All Machines are also asked for if a Node has a control-plane label
 // that nothing confirms (rule R14.10).
-func (l *observation) readOthers(ctx context.Context) {
+func (l *observation) readBeyondControlPlane(ctx context.Context) {
 	seen, _ := observe.Snapshot(l.pass(), observe.ElapsedMemory())
 	unclaimed := map[netip.Addr]bool{}
 	for _, m := range seen.Members {

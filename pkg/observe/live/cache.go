@@ -22,19 +22,19 @@ import (
 )
 
 const (
-	// askAgain is how long to wait before asking again whether a kind is served.
-	askAgain = 30 * time.Second
-	// retry is how long it takes to ask again when it is not known whether a kind is served.
-	retry = 5 * time.Second
-	// patience is how long a cache may take to sync before that is a fault.
-	patience = 30 * time.Second
+	// notServedInterval is how long to wait before asking again whether a kind is served.
+	notServedInterval = 30 * time.Second
+	// discoveryRetryInterval is how long it takes to ask again when it is not known whether a kind is served.
+	discoveryRetryInterval = 5 * time.Second
+	// syncTimeout is how long a cache may take to sync before that is a fault.
+	syncTimeout = 30 * time.Second
 )
 
 // anyCache is a cached of whatever kind.
 type anyCache interface {
 	run(context.Context)
-	known() bool
-	reread(context.Context) reading
+	hasSynced() bool
+	reread(context.Context) liveList
 }
 
 // cached holds the objects of one kind that a selection names.
@@ -49,11 +49,11 @@ type cached[T any] struct {
 	watch     func(context.Context, metav1.ListOptions) (watch.Interface, error)
 	// facts returns what the operator uses of an object. A change that leaves it alone wakes nobody.
 	facts func(*T) any
-	// steady kinds hardly ever change, so the API server answers for the watch only every now and then: see reread.
-	steady bool
-	// quiet, if set, selects the objects that wake nobody when they are created or deleted.
-	quiet func(*T) bool
-	// isServed, if set, replaces ask for a kind without a fixed version.
+	// rarelyChanges lets reread trust the cache for a while after a live list has confirmed it.
+	rarelyChanges bool
+	// isIgnored, if set, selects the objects that wake nobody when they are created or deleted.
+	isIgnored func(*T) bool
+	// isServed, if set, replaces askDiscovery for a kind without a fixed version.
 	isServed func(context.Context) (facts.Fact, error)
 
 	mu sync.Mutex
@@ -65,8 +65,8 @@ type cached[T any] struct {
 	informer cache.SharedIndexInformer
 	// failure is why the last list or watch, or question whether the kind is served, failed; nil since one succeeded.
 	failure error
-	// proved is when the API server last listed the objects for a reread.
-	proved time.Time
+	// confirmedAt is when the API server last listed the objects for a reread.
+	confirmedAt time.Time
 }
 
 // builtIn kinds are served by every API server.
@@ -93,8 +93,8 @@ func (c *cached[T]) read() ([]T, facts.Fact, error) {
 	return items, facts.True, nil
 }
 
-// known reports whether the cache was filled, or its kind is known not to be served.
-func (c *cached[T]) known() bool {
+// hasSynced reports whether the cache was filled, or its kind is known not to be served.
+func (c *cached[T]) hasSynced() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.served.Fails() || c.informer != nil && c.informer.HasSynced()
@@ -105,10 +105,10 @@ func (c *cached[T]) notSynced() error {
 	switch {
 	case c.failure != nil:
 		return fmt.Errorf("list %s: %w", c.what, c.failure)
-	case c.begun.IsZero() || c.observer.Clock.Since(c.begun) < patience:
+	case c.begun.IsZero() || c.observer.Clock.Since(c.begun) < syncTimeout:
 		return nil
 	}
-	return fmt.Errorf("list %s: the request timed out after %s", c.what, patience)
+	return fmt.Errorf("list %s: the request timed out after %s", c.what, syncTimeout)
 }
 
 // run keeps the cache until ctx ends.
@@ -117,16 +117,16 @@ func (c *cached[T]) run(ctx context.Context) {
 	c.begun = c.observer.Clock.Now()
 	c.mu.Unlock()
 	for ctx.Err() == nil {
-		pause := retry
+		interval := discoveryRetryInterval
 		switch c.discover(ctx) {
 		case facts.True:
-			c.follow(ctx)
+			c.runInformer(ctx)
 		case facts.False:
-			pause = askAgain
+			interval = notServedInterval
 		}
 		select {
 		case <-ctx.Done():
-		case <-c.observer.Clock.After(pause):
+		case <-c.observer.Clock.After(interval):
 		}
 	}
 }
@@ -137,7 +137,7 @@ func (c *cached[T]) discover(ctx context.Context) facts.Fact {
 	if c.isServed != nil {
 		served, err = c.isServed(ctx)
 	} else if !c.builtIn() {
-		served, err = c.ask()
+		served, err = c.askDiscovery()
 	}
 	c.mu.Lock()
 	before := c.served
@@ -149,7 +149,7 @@ func (c *cached[T]) discover(ctx context.Context) facts.Fact {
 	return served
 }
 
-func (c *cached[T]) ask() (facts.Fact, error) {
+func (c *cached[T]) askDiscovery() (facts.Fact, error) {
 	known, err := c.observer.Kubernetes.Discovery().ServerResourcesForGroupVersion(c.kind.GroupVersion().String())
 	if apierrors.IsNotFound(err) {
 		return facts.False, nil
@@ -160,8 +160,8 @@ func (c *cached[T]) ask() (facts.Fact, error) {
 	return facts.Known(slices.ContainsFunc(known.APIResources, func(r metav1.APIResource) bool { return r.Name == c.kind.Resource })), nil
 }
 
-// follow lists and watches until ctx ends or the kind turns out not to be served any more.
-func (c *cached[T]) follow(ctx context.Context) {
+// runInformer lists and watches until ctx ends or the kind turns out not to be served any more.
+func (c *cached[T]) runInformer(ctx context.Context) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	informer := c.newInformer(cancel)
@@ -200,36 +200,36 @@ func (c *cached[T]) newInformer(notServed func()) cache.SharedIndexInformer {
 	}
 	lw := &cache.ListWatch{
 		ListWithContextFunc: func(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
-			list, err := c.list(ctx, c.selecting(options))
+			list, err := c.list(ctx, c.withSelection(options))
 			note(ctx, err)
 			return list, err
 		},
 		WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
-			w, err := c.watch(ctx, c.selecting(options))
+			w, err := c.watch(ctx, c.withSelection(options))
 			note(ctx, err)
 			return w, err
 		},
 	}
 	informer := cache.NewSharedIndexInformer(lw, any(new(T)).(runtime.Object), 0, cache.Indexers{})
 	// These fail only for an informer that runs already, or has stopped.
-	_ = informer.SetTransform(trim)
+	_ = informer.SetTransform(dropUnusedFields)
 	_ = informer.SetWatchErrorHandlerWithContext(c.log)
 	_, _ = informer.AddEventHandler(c)
 	return informer
 }
 
-// log leaves it at a line for those who look for it: an error is a fault of each observation as long as it lasts.
+// log is quiet by default, because every observation already reports the error among its Faults.
 func (c *cached[T]) log(ctx context.Context, _ *cache.Reflector, err error) {
 	klog.FromContext(ctx).V(2).Info("Could not list or watch", "what", c.what, "err", err)
 }
 
-func (c *cached[T]) selecting(options metav1.ListOptions) metav1.ListOptions {
+func (c *cached[T]) withSelection(options metav1.ListOptions) metav1.ListOptions {
 	options.LabelSelector, options.FieldSelector = c.selection.LabelSelector, c.selection.FieldSelector
 	return options
 }
 
-// trim drops what nobody reads before an object is kept, such as the longest lists of a Node.
-func trim(item any) (any, error) {
+// dropUnusedFields drops what nobody reads before an object is kept, such as the longest lists of a Node.
+func dropUnusedFields(item any) (any, error) {
 	// The managed fields of openshift-apiserver's configuration say when it was written.
 	if object, ok := item.(metav1.Object); ok && object.GetNamespace() != aggregated.ConfigNamespace {
 		object.SetManagedFields(nil)
@@ -256,7 +256,7 @@ func (c *cached[T]) OnUpdate(before, after any) {
 func (c *cached[T]) OnDelete(item any) { c.wakeFor(item) }
 
 func (c *cached[T]) wakeFor(item any) {
-	if object, ok := item.(*T); !ok || c.quiet == nil || !c.quiet(object) {
+	if object, ok := item.(*T); !ok || c.isIgnored == nil || !c.isIgnored(object) {
 		c.observer.onChange()
 	}
 }

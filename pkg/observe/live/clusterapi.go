@@ -27,7 +27,7 @@ func (o *Observer) cacheClusterAPI(into *caches) *cached[machinev1beta1.Machine]
 		machines, func(m *machinev1beta1.Machine) any {
 			return o.factsOf(observe.Objects{ClusterAPIMachines: &observe.List[machinev1beta1.Machine]{Items: []machinev1beta1.Machine{*m}}})
 		})
-	c.quiet = func(m *machinev1beta1.Machine) bool { return !observe.IsControlPlaneMachine(m.Labels) }
+	c.isIgnored = func(m *machinev1beta1.Machine) bool { return !observe.IsControlPlaneMachine(m.Labels) }
 	c.isServed = func(ctx context.Context) (facts.Fact, error) {
 		_, err := machines.discover(ctx)
 		if err != nil && !apierrors.IsNotFound(err) {

@@ -1,7 +1,6 @@
 // Package live reads a running cluster for all controllers at once (rule R10.2).
 //
-//   - Objects come from caches that the API server filters. No worker's Node or Machine is cached, so a large cluster costs
-//     no more than a small one.
+//   - Objects come from caches that the API server filters. Workers are not cached, except for their Cluster API Machines.
 //   - A cache that has not synced, or whose watch fails, makes its facts unknown (rule R10.1).
 //   - An object that is not in a filtered cache may exist: it is read live, by name. Whether anybody has a member's address
 //     is read live too, but only while no Machine owns that member (rules R6.4, R6.5).

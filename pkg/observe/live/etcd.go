@@ -33,7 +33,7 @@ func (l *observation) readEtcd(ctx context.Context) {
 	l.listedBy = listed.AnsweredBy
 	probes, servedAt, err := l.probe(ctx, listed)
 	l.report(err)
-	l.attendance.attend(listed, probes)
+	l.memberWatcher.watchVoters(listed, probes)
 	for i := range probes {
 		l.report(probes[i].AlarmsErr)
 		l.Etcd.Alarms = probes[i].Alarms
@@ -44,7 +44,7 @@ func (l *observation) readEtcd(ctx context.Context) {
 }
 
 func (l *observation) listMembers(ctx context.Context) (etcdclient.MemberList, error) {
-	l.Endpoints = clientURLs(l.published())
+	l.Endpoints = clientURLs(l.publishedAddresses())
 	nodes := clientURLs(l.nodeAddresses())
 	if !slices.ContainsFunc(nodes, func(url string) bool { return slices.Contains(l.Endpoints, url) }) {
 		// All endpoints may be stale, and to wait for their timeout first would delay every pass.
@@ -66,9 +66,9 @@ func (l *observation) listMembers(ctx context.Context) (etcdclient.MemberList, e
 	return listed, nil
 }
 
-// published are the addresses that ConfigMap etcd-endpoints names. They are only asked, so that a cache which does not
+// publishedAddresses are the addresses that ConfigMap etcd-endpoints names. They are only asked, so that a cache which does not
 // know whether they are still right is good enough.
-func (l *observation) published() []string {
+func (l *observation) publishedAddresses() []string {
 	var addresses []string
 	items, _, _ := l.endpoints.read()
 	for i := range items {

@@ -74,7 +74,7 @@ func (o *Observer) askHost(ctx context.Context, node *facts.Node) observe.Host {
 // cachedNodes leaves faults to the pass, which reads the same caches later.
 func (o *Observer) cachedNodes() []facts.Node {
 	l := &observation{Observer: o}
-	objects := observe.Objects{Nodes: l.joinNodes(), Pods: list(l, o.pods), Network: single(l, o.network)}
+	objects := observe.Objects{Nodes: l.joinNodes(), Pods: list(l, o.pods), Network: readOne(l, o.network)}
 	seen, _ := observe.Snapshot(observe.Pass{Objects: objects}, observe.ElapsedMemory())
 	return seen.Nodes
 }

@@ -14,17 +14,17 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
-// observation is one in the making.
+// observation collects the result of one Observe or Reread.
 type observation struct {
 	*Observer
 	observe.Observation
 	began time.Time
 	// listedBy is the member that gave the member list.
 	listedBy facts.MemberID
-	// configs are the Observer's of the one before, and then those of this one.
+	// configs starts as kube-apiserver's ConfigMaps of the previous observation; readConfigs replaces it.
 	configs map[string]*corev1.ConfigMap
 	// reread holds what was read anew, by cache; nil when caches are read.
-	reread map[anyCache]*reading
+	reread map[anyCache]*liveList
 	// awaitAPIServerPods adds those pods to the observation; nil until they were asked for.
 	awaitAPIServerPods func()
 }
@@ -56,7 +56,7 @@ func (l *observation) readBeyondCaches(ctx context.Context) {
 	l.readAPIServerPods(ctx)
 	l.readAPIServerConfig()
 	l.readMissingNodes(ctx)
-	l.readOthers(ctx)
+	l.readBeyondControlPlane(ctx)
 }
 
 func (l *observation) pass() observe.Pass {
@@ -75,18 +75,18 @@ func (l *observation) report(errs ...error) {
 
 func (l *observation) readCaches() {
 	o := &l.Objects
-	o.ClusterVersion = single(l, l.clusterVersion)
-	o.Infrastructure = single(l, l.infrastructure)
-	o.Network = single(l, l.network)
-	o.ClusterOperator = single(l, l.clusterOperator)
-	o.Etcd = single(l, l.caches.etcd)
-	o.KubeAPIServer = single(l, l.kubeAPIServer)
-	o.ControlPlaneMachineSet = single(l, l.controlPlaneMachineSet)
-	o.Bootstrap = single(l, l.bootstrap)
-	o.Endpoints = single(l, l.endpoints)
-	o.OpenCalls = new(single(l, l.openCalls))
-	o.Members = single(l, l.members)
-	o.Budget = single(l, l.budget)
+	o.ClusterVersion = readOne(l, l.clusterVersion)
+	o.Infrastructure = readOne(l, l.infrastructure)
+	o.Network = readOne(l, l.network)
+	o.ClusterOperator = readOne(l, l.clusterOperator)
+	o.Etcd = readOne(l, l.caches.etcd)
+	o.KubeAPIServer = readOne(l, l.kubeAPIServer)
+	o.ControlPlaneMachineSet = readOne(l, l.controlPlaneMachineSet)
+	o.Bootstrap = readOne(l, l.bootstrap)
+	o.Endpoints = readOne(l, l.endpoints)
+	o.OpenCalls = new(readOne(l, l.openCalls))
+	o.Members = readOne(l, l.members)
+	o.Budget = readOne(l, l.budget)
 	o.Machines = list(l, l.machines)
 	l.readClusterAPI()
 	o.Pods = list(l, l.pods)
@@ -95,9 +95,9 @@ func (l *observation) readCaches() {
 	o.Nodes = l.joinNodes()
 }
 
-// single reads a cache of at most one object.
-func single[T any](l *observation, c *cached[T]) observe.Object[T] {
-	items, complete, err := contents(l, c)
+// readOne reads a cache of at most one object.
+func readOne[T any](l *observation, c *cached[T]) observe.Object[T] {
+	items, complete, err := cachedOrLive(l, c)
 	l.report(err)
 	switch {
 	case complete == facts.Unknown:
@@ -113,7 +113,7 @@ func single[T any](l *observation, c *cached[T]) observe.Object[T] {
 
 // list reads a cache of many. Objects of a cache that does not know whether they are still there are left out.
 func list[T any](l *observation, c *cached[T]) observe.List[T] {
-	items, complete, err := contents(l, c)
+	items, complete, err := cachedOrLive(l, c)
 	l.report(err)
 	if complete == facts.Unknown {
 		return observe.List[T]{}

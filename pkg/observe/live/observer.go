@@ -51,8 +51,8 @@ type Config struct {
 type Observer struct {
 	Config
 	caches
-	attendance *attendance
-	lastLinks  atomic.Pointer[lastLinks]
+	memberWatcher *memberWatcher
+	lastLinks     atomic.Pointer[lastLinks]
 	// receiving is the learner that was receiving a snapshot in the last observation; 0 for none.
 	receiving facts.MemberID
 	// configs are the ConfigMaps config-<revision> that API servers run; they never change.
@@ -69,7 +69,7 @@ func New(config Config) *Observer {
 	}
 	o := &Observer{Config: config, onChange: func() {}}
 	o.configs.Store(new(map[string]*corev1.ConfigMap))
-	o.caches, o.attendance = o.newCaches(), newAttendance(o)
+	o.caches, o.memberWatcher = o.newCaches(), newMemberWatcher(o)
 	return o
 }
 
@@ -78,10 +78,10 @@ func New(config Config) *Observer {
 // Heartbeats and other changes that carry no fact call nobody. changed must return quickly; call OnChange once, before Start.
 func (o *Observer) OnChange(changed func()) { o.onChange = changed }
 
-// Start fills the caches and keeps them until ctx ends, and so long attends the voters that serve. It returns at once; what a
+// Start fills the caches and watches the serving voters, until ctx ends. It returns at once; what a
 // cache does not know yet is unknown.
 func (o *Observer) Start(ctx context.Context) {
-	o.attendance.ctx = ctx
+	o.memberWatcher.ctx = ctx
 	if o.AskLinks != nil {
 		go o.watchLinks(ctx)
 	}
@@ -95,6 +95,6 @@ func (o *Observer) Start(ctx context.Context) {
 func (o *Observer) WaitForCaches(ctx context.Context) {
 	_ = wait.PollUntilContextCancel(ctx, 50*time.Millisecond, true, func(context.Context) (bool, error) {
 		// The roles of the last release do not allow reading the configuration of openshift-apiserver.
-		return !slices.ContainsFunc(o.all, func(c anyCache) bool { return c != o.apiServerConfig && !c.known() }), nil
+		return !slices.ContainsFunc(o.all, func(c anyCache) bool { return c != o.apiServerConfig && !c.hasSynced() }), nil
 	})
 }

@@ -20,24 +20,24 @@ import (
 // 15 s.
 const rereadTimeout = 10 * time.Second
 
-// askTimeout bounds the lists that are read for it: one that hangs leaves time for the rest, and for the write.
-const askTimeout = 3 * time.Second
+// liveListTimeout bounds the lists that are read for it: one that hangs leaves time for the rest, and for the write.
+const liveListTimeout = 3 * time.Second
 
-// steadyFor is how long a live list of a steady kind vouches for its watch. A pass may be older when it is acted on.
-const steadyFor = 10 * time.Second
+// cacheTrustTime is how long a live list confirms the cache of a kind that rarely changes. A pass may be older than that
+// when it is acted on.
+const cacheTrustTime = 10 * time.Second
 
-// reading is what the API server said about the objects of one cache.
-type reading struct {
+// liveList is what the API server said about the objects of one cache.
+type liveList struct {
 	// items are a slice of the cache's objects.
 	items    any
 	complete facts.Fact
 	err      error
 }
 
-// Reread returns what a pass saw once more, with every object that can change read from the API server itself and not from
-// a cache: a watch that is slow, or that says nothing any more, is not noticed by those who trust it (rule R10.2). What
-// etcd said is taken over from the pass, whose list is compared right before a change is made, and so is how long something
-// lasted. The Faults say what could not be read, and is unknown. It may be called while Observe runs.
+// Reread returns what a pass saw, with all objects read again from the API server: a watch can lag or hang without any
+// error (rule R10.2). It copies durations and etcd's answers from the pass; the member list is compared separately, right
+// before a change. What cannot be read is unknown, and among the Faults. It may be called while Observe runs.
 func (o *Observer) Reread(ctx context.Context, etcd observe.Etcd, judged *facts.Snapshot) observe.Observation {
 	ctx, cancel := context.WithTimeout(ctx, rereadTimeout)
 	defer cancel()
@@ -45,23 +45,23 @@ func (o *Observer) Reread(ctx context.Context, etcd observe.Etcd, judged *facts.
 	if slices.ContainsFunc(judged.Machines, func(m facts.Machine) bool { return m.Deleting }) {
 		l.askAPIServerPods(ctx)
 	}
-	l.Etcd, l.reread = etcd, o.askAll(ctx)
+	l.Etcd, l.reread = etcd, o.listAllLive(ctx)
 	l.readCaches()
 	l.readBeyondCaches(ctx)
 	seen, _ := observe.Snapshot(l.pass(), observe.ElapsedMemory())
-	recall(&seen, judged)
+	copyDurations(&seen, judged)
 	l.Snapshot = seen
 	return l.Observation
 }
 
-// askAll asks for the objects of all caches at the same time.
-func (o *Observer) askAll(ctx context.Context) map[anyCache]*reading {
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+// listAllLive asks for the objects of all caches at the same time.
+func (o *Observer) listAllLive(ctx context.Context) map[anyCache]*liveList {
+	ctx, cancel := context.WithTimeout(ctx, liveListTimeout)
 	defer cancel()
 	var all sync.WaitGroup
-	readings := map[anyCache]*reading{}
-	for _, c := range o.judged {
-		now := new(reading)
+	readings := map[anyCache]*liveList{}
+	for _, c := range o.decisionInputs {
+		now := new(liveList)
 		readings[c] = now
 		all.Go(func() { *now = c.reread(ctx) })
 	}
@@ -69,9 +69,9 @@ func (o *Observer) askAll(ctx context.Context) map[anyCache]*reading {
 	return readings
 }
 
-// recall takes from a pass what a single observation cannot say: durations, and the desired size as it was last readable (rule
+// copyDurations takes from a pass what a single observation cannot say: durations, and the desired size as it was last readable (rule
 // R1.3).
-func recall(seen, judged *facts.Snapshot) {
+func copyDurations(seen, judged *facts.Snapshot) {
 	for i := range seen.Members {
 		m := &seen.Members[i]
 		before := facts.First(judged.Members, func(other facts.Member) bool { return other.ID == m.ID })
@@ -84,38 +84,38 @@ func recall(seen, judged *facts.Snapshot) {
 	}
 }
 
-// contents are the objects of a cache, or what the API server said about them if it was asked.
-func contents[T any](l *observation, c *cached[T]) ([]T, facts.Fact, error) {
+// cachedOrLive are the objects of a cache, or what the API server said about them if it was asked.
+func cachedOrLive[T any](l *observation, c *cached[T]) ([]T, facts.Fact, error) {
 	if l.reread == nil {
 		return c.read()
 	}
-	now := cmp.Or(l.reread[c], &reading{})
+	now := cmp.Or(l.reread[c], &liveList{})
 	items, _ := now.items.([]T)
 	return items, now.complete, now.err
 }
 
-// reread lists the objects live, unless they are of a steady kind, and its watch was right a moment ago: half of all requests
-// during a replacement were for settings that nobody had changed. A kind that is not served is answered with "not found".
-func (c *cached[T]) reread(ctx context.Context) reading {
+// reread lists the objects live. It uses the cache instead for a kind that rarely changes and was confirmed a moment ago,
+// which halves the requests of a replacement.
+func (c *cached[T]) reread(ctx context.Context) liveList {
 	c.mu.Lock()
-	proved := c.steady && c.observer.Clock.Since(c.proved) < steadyFor
+	trusted := c.rarelyChanges && c.observer.Clock.Since(c.confirmedAt) < cacheTrustTime
 	c.mu.Unlock()
-	if proved {
+	if trusted {
 		if items, complete, _ := c.read(); complete.Holds() {
-			return reading{items: items, complete: complete}
+			return liveList{items: items, complete: complete}
 		}
 	}
 	began := c.observer.Clock.Now()
-	list, err := c.list(ctx, c.selecting(metav1.ListOptions{}))
+	list, err := c.list(ctx, c.withSelection(metav1.ListOptions{}))
 	switch {
 	case apierrors.IsNotFound(err) && !c.builtIn():
-		return reading{complete: facts.False}
+		return liveList{complete: facts.False}
 	case err != nil:
-		return reading{err: fmt.Errorf("list %s: %w", c.what, err)}
+		return liveList{err: fmt.Errorf("list %s: %w", c.what, err)}
 	}
 	objects, err := meta.ExtractList(list)
 	if err != nil {
-		return reading{err: fmt.Errorf("list %s: %w", c.what, err)}
+		return liveList{err: fmt.Errorf("list %s: %w", c.what, err)}
 	}
 	items := make([]T, len(objects))
 	for i, object := range objects {
@@ -123,10 +123,10 @@ func (c *cached[T]) reread(ctx context.Context) reading {
 	}
 	if known, _, _ := c.read(); slices.Equal(versions(known), versions(items)) {
 		c.mu.Lock()
-		c.proved = began
+		c.confirmedAt = began
 		c.mu.Unlock()
 	}
-	return reading{items: items, complete: facts.True}
+	return liveList{items: items, complete: facts.True}
 }
 
 func versions[T any](items []T) []string {

@@ -18,12 +18,13 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/aggregated"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 const (
-	etcdNamespace      = "openshift-etcd"
-	machineNamespace   = "openshift-machine-api"
+	etcdNamespace      = names.EtcdNamespace
+	machineNamespace   = names.MachineNamespace
 	apiServerNamespace = "openshift-kube-apiserver"
 	systemNamespace    = "kube-system"
 )
@@ -47,12 +48,12 @@ type caches struct {
 	etcdBackups            *cached[operatorv1alpha1.EtcdBackup]
 	backups                *cached[configv1alpha1.Backup]
 
-	// all are the caches above, judged those on which decisions rest.
-	all, judged []anyCache
+	// all are the caches above, and decisionInputs those that Reread lists live.
+	all, decisionInputs []anyCache
 }
 
-// newCaches names each source once, with the facts in it: by the conversion itself wherever one object alone is enough
-// for it, so that what wakes cannot drift away from what is judged.
+// newCaches creates the caches, each with a function that extracts the fields whose change triggers a pass. Most use
+// observe.Snapshot for that, so that the triggers match the inputs of the decisions.
 func (o *Observer) newCaches() caches {
 	var (
 		c        caches
@@ -132,10 +133,10 @@ func (o *Observer) newCaches() caches {
 		o.Kubernetes.PolicyV1().PodDisruptionBudgets(etcdNamespace), func(b *policyv1.PodDisruptionBudget) any {
 			return o.factsOf(observe.Objects{Budget: observe.Found(b)})
 		})
-	c.clusterVersion.steady, c.infrastructure.steady, c.network.steady, c.clusterOperator.steady = true, true, true, true
-	c.kubeAPIServer.steady, c.controlPlaneMachineSet.steady, c.bootstrap.steady, c.apiServerConfig.steady = true, true, true, true
+	c.clusterVersion.rarelyChanges, c.infrastructure.rarelyChanges, c.network.rarelyChanges, c.clusterOperator.rarelyChanges = true, true, true, true
+	c.kubeAPIServer.rarelyChanges, c.controlPlaneMachineSet.rarelyChanges, c.bootstrap.rarelyChanges, c.apiServerConfig.rarelyChanges = true, true, true, true
 	// No decision rests on what follows, so nobody reads it live.
-	c.judged = c.all
+	c.decisionInputs = c.all
 	c.members = newCached(o, &c, "ConfigMap "+observe.MembersConfigMap, corev1.SchemeGroupVersion.WithResource("configmaps"),
 		byName(observe.MembersConfigMap), core.ConfigMaps(etcdNamespace), func(*corev1.ConfigMap) any { return nil })
 	c.etcdBackups = newCached(o, &c, "EtcdBackups", operatorv1alpha1.GroupVersion.WithResource("etcdbackups"), metav1.ListOptions{},

@@ -25,6 +25,7 @@ import (
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -33,7 +34,7 @@ const (
 	// RequestsName is the name of the controller that carries out EtcdBackups.
 	RequestsName = "EtcdBackupController"
 
-	namespace = "openshift-etcd"
+	namespace = names.EtcdNamespace
 	// backups is the folder for those without a volume of their own, and in the pod also for the others.
 	backups = "/var/lib/etcd-auto-backup"
 	// encryptFor is an annotation of Backups and EtcdBackups, with the public keys that their files are encrypted for.

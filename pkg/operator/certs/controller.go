@@ -24,6 +24,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restoredcas"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -32,7 +33,7 @@ const (
 	// Name is the controller's name, which others know from its conditions.
 	Name = "EtcdCertSignerController"
 
-	namespace = "openshift-etcd"
+	namespace = names.EtcdNamespace
 
 	// probeAgain is how long a copy in another namespace may be lost: nobody watches those.
 	probeAgain = 5 * time.Minute

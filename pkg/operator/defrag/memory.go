@@ -9,6 +9,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 const (
@@ -17,7 +18,7 @@ const (
 	pause      = time.Hour
 	shortPause = time.Minute
 	// mostWaits is how many short pauses in a row a backup may cause. A copy that takes longer hangs.
-	mostWaits = 30
+	mostWaits = int(timeouts.DefragmentationWait / shortPause)
 	// reportLasts is how long a silent member counts as defragmenting after it last said so. Its metrics may come too late once,
 	// and it has to catch up afterwards.
 	reportLasts = 2 * time.Minute

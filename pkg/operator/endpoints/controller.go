@@ -15,6 +15,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/aggregated"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -27,7 +28,7 @@ const (
 	failed    = "ErrorUpdatingEtcdEndpoints"
 	updated   = "EtcdEndpointsUpdated"
 
-	namespace = "openshift-etcd"
+	namespace = names.EtcdNamespace
 	configMap = "etcd-endpoints"
 	// bootstrapAddress is an annotation that the installer makes.
 	bootstrapAddress = "alpha.installer.openshift.io/etcd-bootstrap"

@@ -15,10 +15,11 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 const (
-	namespace  = "openshift-etcd"
+	namespace  = names.EtcdNamespace
 	budgetName = "etcd-guard-pdb"
 
 	// containerName is that of a guard's container.

@@ -18,6 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -25,7 +26,7 @@ const (
 	// Name is the controller's name, the prefix of its conditions and its name among the managers of a Machine's fields.
 	Name = "MachineDeletionHooksController"
 
-	machineNamespace = "openshift-machine-api"
+	machineNamespace = names.MachineNamespace
 	event            = "MachineDeletionHook"
 
 	// timeout bounds reading, judging and writing one Machine, all attempts together, so that none holds up the others.

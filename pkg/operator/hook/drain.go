@@ -15,6 +15,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -96,7 +97,7 @@ func mustLeave(pod *corev1.Pod, now time.Time) bool {
 	owner := metav1.GetControllerOf(pod)
 	switch {
 	case metav1.HasAnnotation(pod.ObjectMeta, corev1.MirrorPodAnnotationKey), owner != nil && owner.Kind == "DaemonSet":
-	case pod.Namespace == "openshift-etcd", pod.Labels["cluster.x-k8s.io/drain"] == "skip":
+	case pod.Namespace == names.EtcdNamespace, pod.Labels["cluster.x-k8s.io/drain"] == "skip":
 	case pod.Status.Phase == corev1.PodSucceeded, pod.Status.Phase == corev1.PodFailed:
 	default:
 		return pod.DeletionTimestamp == nil || now.Sub(pod.DeletionTimestamp.Time) < stuckAfter

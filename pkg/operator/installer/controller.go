@@ -18,6 +18,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -26,7 +27,7 @@ const (
 	// Name is the controller's name and the prefix of its conditions.
 	Name = "InstallerController"
 
-	namespace = "openshift-etcd"
+	namespace = names.EtcdNamespace
 	// manager is the field manager of node statuses, the same as that of library-go's controller.
 	manager = "etcd-Installer"
 

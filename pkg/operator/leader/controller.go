@@ -14,6 +14,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -39,7 +40,7 @@ type controller struct {
 func New(
 	o *pass.Operator, etcd *etcdclient.Client, configMaps corev1client.ConfigMapsGetter, lease func(context.Context) error,
 ) pass.Controller {
-	c := &controller{Operator: o, etcd: etcd, configMaps: configMaps.ConfigMaps("openshift-etcd"), lease: lease}
+	c := &controller{Operator: o, etcd: etcd, configMaps: configMaps.ConfigMaps(names.EtcdNamespace), lease: lease}
 	return pass.Controller{Name: Name, Act: c.act, Conditions: conditions}
 }
 

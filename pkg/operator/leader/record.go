@@ -3,13 +3,13 @@ package leader
 import (
 	"maps"
 	"slices"
-	"strconv"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	corelisters "k8s.io/client-go/listers/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // configMap maps the ID of a member to the time at which leadership was last moved away from it.
@@ -31,7 +31,7 @@ func AddFacts(s *facts.Snapshot, cached corelisters.ConfigMapNamespaceLister) {
 
 func readMoves(data map[string]string, now time.Time) (moves []facts.LeaderMove, complete facts.Fact) {
 	for _, key := range slices.Sorted(maps.Keys(data)) {
-		id, badID := strconv.ParseUint(key, 16, 64)
+		id, badID := names.ParseID(key)
 		at, badTime := time.Parse(time.RFC3339, data[key])
 		if badID != nil || badTime != nil || at.Sub(now) > clockSkew {
 			return nil, facts.Unknown

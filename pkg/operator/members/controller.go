@@ -9,6 +9,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -17,7 +18,7 @@ const (
 	// Name is the controller's name.
 	Name = "EtcdMembersController"
 
-	namespace = "openshift-etcd"
+	namespace = names.EtcdNamespace
 	configMap = observe.MembersConfigMap
 )
 

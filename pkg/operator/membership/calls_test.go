@@ -19,8 +19,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// record returns the record of open calls as the API has it.
-func (h *harness) record() *observe.Object[corev1.ConfigMap] {
+// recordEvent returns the record of open calls as the API has it.
+func (h *harness) recordEvent() *observe.Object[corev1.ConfigMap] {
 	record, err := h.kube.CoreV1().ConfigMaps("").Get(h.Context(), observe.OpenCallsName, metav1.GetOptions{})
 	if err != nil {
 		return new(observe.Absent[corev1.ConfigMap]())
@@ -31,7 +31,7 @@ func (h *harness) record() *observe.Object[corev1.ConfigMap] {
 func (h *harness) wantRecorded(when string, want ...string) {
 	h.Helper()
 	var got []string
-	if record := h.record(); record.Exists.Holds() {
+	if record := h.recordEvent(); record.Exists.Holds() {
 		got = slices.Sorted(maps.Keys(record.Value.Data))
 	}
 	if !slices.Equal(got, want) {
@@ -59,7 +59,7 @@ func (h *harness) timeOut() string {
 func (h *harness) wait(p pass.Pass, lasts time.Duration) {
 	for end := time.Now().Add(lasts); time.Now().Before(end); {
 		<-time.After(pass.Busy)
-		p.Snapshot.ObservedAt, p.Objects.OpenCalls = time.Now(), h.record()
+		p.Snapshot.ObservedAt, p.Objects.OpenCalls = time.Now(), h.recordEvent()
 		h.sync(p)
 	}
 }
@@ -70,9 +70,9 @@ func TestACallThatTimedOutIsRuledOutOnlyAfterAllVotersWereHealthyForLong(t *test
 		healthy, oneDown := h.observe(nil), h.observe(nil)
 		oneDown.Snapshot.Members[0].Health = facts.Unhealthy
 		key := h.timeOut()
-		h.wait(healthy, ruledOutAfter-pass.Busy)
+		h.wait(healthy, openCallExpiry-pass.Busy)
 		h.wait(oneDown, time.Hour)
-		h.wait(healthy, ruledOutAfter)
+		h.wait(healthy, openCallExpiry)
 		h.wantRecorded("too early", key)
 		h.wait(healthy, pass.Busy)
 		h.wantRecorded("in the end")
@@ -163,10 +163,10 @@ func TestADefragmentationIsRuledOutWhileAnotherVoterIsDown(t *testing.T) {
 		key, value := observe.OpenCallEntry(facts.OpenCall{Kind: kind, ClusterID: p.Snapshot.ClusterID, Member: factstest.A.ID()})
 		record[key] = value
 	}
-	quiet := quietSince{}
-	quiet.over(p, record)
-	p.Snapshot.ObservedAt = p.Snapshot.ObservedAt.Add(ruledOutAfter)
-	if got := slices.Collect(maps.Keys(quiet.over(p, record))); !slices.Equal(got, []string{"defragmentation.a"}) {
+	healthySince := healthySince{}
+	healthySince.expiredCalls(p, record)
+	p.Snapshot.ObservedAt = p.Snapshot.ObservedAt.Add(openCallExpiry)
+	if got := slices.Collect(maps.Keys(healthySince.expiredCalls(p, record))); !slices.Equal(got, []string{"defragmentation.a"}) {
 		t.Errorf("ruled out are %q", got)
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -24,53 +25,55 @@ const (
 	// Name is the controller's name and the prefix of its conditions.
 	Name = "ClusterMemberController"
 
-	// apart is how far apart two member lists must be that settle what became of a change (rule R10.2).
-	apart = 10 * time.Second
+	// listSettleTime is the least time between the two member lists that show what became of a change (rule R10.2).
+	listSettleTime = timeouts.ListSettle
 	// A new learner is probed every learnerInterval during its first learnerWindow. No object changes when it has started,
 	// and the kubelet reports its pod as ready only seconds later.
 	learnerInterval, learnerWindow = 500 * time.Millisecond, 30 * time.Second
-	// transferInterval takes their place while the learner receives and opens the database.
-	transferInterval = 5 * time.Second
+	// snapshotPollInterval takes their place while the learner receives and opens the database.
+	snapshotPollInterval = 5 * time.Second
 )
 
 type controller struct {
 	*pass.Operator
-	calls pass.Calls
-	doubt doubt
-	quiet quietSince
-	// keptLeadership is the last member that failed to transfer leadership before its removal, and failedAt when.
-	keptLeadership facts.MemberID
-	failedAt       time.Time
-	// refusal is etcd's last refusal of a recorded call. Its record starts the next pass at once, so a call that is refused
+	calls          pass.Calls
+	unknownOutcome unknownOutcome
+	healthySince   healthySince
+	// failedLeaderMoveFrom is the last member that failed to transfer leadership before its removal, and failedAt when.
+	failedLeaderMoveFrom facts.MemberID
+	failedAt             time.Time
+	// lastEtcdRefusal is that of a recorded call. Its record starts the next pass at once, so a call that is refused
 	// again and again waits until retryAt.
-	refusal reason.Finding
-	retryAt time.Time
-	backoff time.Duration
+	lastEtcdRefusal reason.Finding
+	retryAt         time.Time
+	backoff         time.Duration
 	// changedAt is when the last change was answered: a pass that began before shows the member list from before.
 	changedAt time.Time
-	// transferredAt is when a learner was last seen busy with its snapshot.
-	transferredAt time.Time
-	// refused are the reasons why members are not removed, by Machine, and existing the peer URLs that a member has already:
-	// what events say.
-	refused, existing news
+	// snapshotSeenAt is when a learner was last seen busy with its snapshot.
+	snapshotSeenAt time.Time
+
+	blockedRemovalEvents, duplicatePeerEvents eventThrottle
 }
 
 // New returns the controller, which changes etcd's members through a client while lease returns nil.
 func New(o *pass.Operator, etcd *etcdclient.Client, lease func(context.Context) error) pass.Controller {
-	c := &controller{Operator: o, calls: pass.Calls{Operator: o, Etcd: etcd, Lease: lease}, quiet: quietSince{}, refused: news{}, existing: news{}}
+	c := &controller{
+		Operator: o, calls: pass.Calls{Operator: o, Etcd: etcd, Lease: lease}, healthySince: healthySince{},
+		blockedRemovalEvents: eventThrottle{}, duplicatePeerEvents: eventThrottle{},
+	}
 	return pass.Controller{Name: Name, Act: c.act}
 }
 
 // act makes the change that a pass decided, and says what is under way and what is waited for.
 func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
-	c.doubt.see(&p.Snapshot, c.Clock.Now())
+	c.unknownOutcome.observeList(&p.Snapshot, c.Clock.Now())
 	r := pass.Result{Unread: isUnread(p.Membership.Reason)}
 	wait := c.carryOut(ctx, p, &r)
-	c.ruleOut(ctx, p, &r)
+	c.forgetExpiredCalls(ctx, p, &r)
 	r.Next = cmp.Or(r.Next, c.nextProbeOfLearner(p), deathConfirmedAt(p))
-	r.Findings = findings(p, wait)
+	r.Findings = findingLines(p, wait)
 	if !r.Unread {
-		r.Progress = progress(p, wait)
+		r.Progress = progressLines(p, wait)
 	}
 	if !slices.ContainsFunc(r.Errors, func(err error) bool { return errors.Is(err, pass.ErrUnmanaged) }) {
 		c.recordRefusals(p)
@@ -89,35 +92,35 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 	case p.Snapshot.ObservedAt.Before(c.changedAt):
 		r.Again = true
 		return reason.Finding{}
-	case !c.doubt.settled:
-		r.Next = c.doubt.secondListAt()
+	case !c.unknownOutcome.settled:
+		r.Next = c.unknownOutcome.secondListAt()
 		return waitFor(d, reason.ChangeOutcomeUnknown)
 	}
 	view := facts.NewView(&p.Snapshot)
 	change := etcdclient.Change{Endpoints: p.Endpoints, Judged: etcdclient.Judged{ClusterID: d.ClusterID, Digest: d.MemberDigest}}
 	// After a transfer that failed, etcd elects a leader by itself, unless that could leave a voter out (rule R6.7).
-	if d.MoveLeaderTo != 0 && (c.keptLeadership != d.Member || !gate.AnyCanLead(view, view.Member(d.Member))) {
+	if d.MoveLeaderTo != 0 && (c.failedLeaderMoveFrom != d.Member || !gate.AnyCanLead(view, view.Member(d.Member))) {
 		return c.moveLeader(ctx, p, change, r)
 	}
 	if d.Action == membership.Wait {
 		return reason.Finding{}
 	}
-	if c.refusal.Subject == d.Subject && c.Clock.Now().Before(c.retryAt) {
+	if c.lastEtcdRefusal.Subject == d.Subject && c.Clock.Now().Before(c.retryAt) {
 		r.Next = c.retryAt
-		return c.refusal
+		return c.lastEtcdRefusal
 	}
 	change.Through = voterToAsk(view, d)
 	if change.Through == 0 && d.Action == membership.PromoteLearner {
 		return waitFor(d, reason.LeaderUnknown)
 	}
 	now, err := c.Confirm(ctx, p)
-	if err == nil && !same(d, &now.Membership) {
+	if err == nil && !isSameChange(d, &now.Membership) {
 		err = now.WhyNotConfirmed()
 	}
 	if err != nil {
 		return postpone(d, err, r)
 	}
-	return c.conclude(ctx, p, c.change(ctx, p, change, &now.Membership), r)
+	return c.handleAnswer(ctx, p, c.sendChange(ctx, p, change, &now.Membership), r)
 }
 
 // deathConfirmedAt returns when the wait of rule R6.1 ends for a member; the zero time if none waits.
@@ -135,21 +138,21 @@ func (c *controller) nextProbeOfLearner(p *pass.Pass) time.Time {
 	since := c.changedAt
 	switch joining := decide.Joining(&p.Membership); joining.Reason {
 	case reason.ReceivingSnapshot, reason.LearnerOpensDatabase:
-		c.transferredAt = c.Clock.Now()
-		return c.transferredAt.Add(transferInterval)
+		c.snapshotSeenAt = c.Clock.Now()
+		return c.snapshotSeenAt.Add(snapshotPollInterval)
 	case reason.EtcdContainerNotRunning:
 		since = facts.First(p.Objects.Pods.Items, func(pod corev1.Pod) bool { return pod.Name == "etcd-"+joining.Subject }).CreationTimestamp.Time
 		fallthrough
 	case reason.WaitingForLearnerToStart, reason.LearnerNotHealthy, reason.WaitingForLearnerToCatchUp, reason.LearnerCannotCarry:
-		if min(c.Clock.Since(since).Abs(), c.Clock.Since(c.transferredAt)) < learnerWindow {
+		if min(c.Clock.Since(since).Abs(), c.Clock.Since(c.snapshotSeenAt)) < learnerWindow {
 			return c.Clock.Now().Add(learnerInterval)
 		}
 	}
 	return time.Time{}
 }
 
-// same reports whether two decisions are to make the same change.
-func same(a, b *membership.Decision) bool {
+// isSameChange reports whether two decisions are to make the same change.
+func isSameChange(a, b *membership.Decision) bool {
 	return a.Action == b.Action && a.Target == b.Target && a.PeerURL == b.PeerURL && a.MoveLeaderTo == b.MoveLeaderTo
 }
 
@@ -172,7 +175,7 @@ func postpone(d *membership.Decision, err error, r *pass.Result) (wait reason.Fi
 func (c *controller) moveLeader(ctx context.Context, p *pass.Pass, change etcdclient.Change, r *pass.Result) (wait reason.Finding) {
 	d := &p.Membership
 	wait = waitFor(d, reason.WaitingForLeaderMove)
-	if c.keptLeadership == d.Member && c.Clock.Since(c.failedAt) < pass.Busy {
+	if c.failedLeaderMoveFrom == d.Member && c.Clock.Since(c.failedAt) < pass.Busy {
 		// Each attempt blocks writes for up to an election timeout.
 		return wait
 	}
@@ -187,10 +190,10 @@ func (c *controller) moveLeader(ctx context.Context, p *pass.Pass, change etcdcl
 	err = c.calls.Send(ctx, func(ctx context.Context) error { return c.calls.Etcd.MoveLeader(ctx, change, d.MoveLeaderTo) })
 	switch {
 	case errors.Is(err, pass.ErrLeaseNotFresh):
-		return c.conclude(ctx, p, err, r)
+		return c.handleAnswer(ctx, p, err, r)
 	case err != nil:
 		klog.FromContext(ctx).Error(err, "leadership was not transferred", "from", d.Member, "to", d.MoveLeaderTo)
-		c.keptLeadership, c.failedAt = d.Member, c.Clock.Now()
+		c.failedLeaderMoveFrom, c.failedAt = d.Member, c.Clock.Now()
 	default:
 		klog.FromContext(ctx).Info("leadership moved", "from", d.Member, "to", d.MoveLeaderTo)
 	}
@@ -198,8 +201,8 @@ func (c *controller) moveLeader(ctx context.Context, p *pass.Pass, change etcdcl
 	return wait
 }
 
-// change lists the members once more, compares and writes.
-func (c *controller) change(ctx context.Context, p *pass.Pass, change etcdclient.Change, d *membership.Decision) error {
+// sendChange lists the members once more, compares and writes.
+func (c *controller) sendChange(ctx context.Context, p *pass.Pass, change etcdclient.Change, d *membership.Decision) error {
 	switch d.Action {
 	case membership.AddLearner:
 		return c.calls.Send(ctx, func(ctx context.Context) error {
@@ -217,11 +220,11 @@ func (c *controller) change(ctx context.Context, p *pass.Pass, change etcdclient
 	}
 }
 
-// refusals are errors of etcd that mean: nothing was changed, try again later.
-var refusals = []error{etcdclient.ErrNotInSync, etcdclient.ErrQuorumAtRisk, etcdclient.ErrTooManyLearners}
+// retryableErrors are errors of etcd that mean: nothing was changed, try again later.
+var retryableErrors = []error{etcdclient.ErrNotInSync, etcdclient.ErrQuorumAtRisk, etcdclient.ErrTooManyLearners}
 
-// conclude says what the answer to a change means.
-func (c *controller) conclude(ctx context.Context, p *pass.Pass, err error, r *pass.Result) (wait reason.Finding) {
+// handleAnswer says what the answer to a change means.
+func (c *controller) handleAnswer(ctx context.Context, p *pass.Pass, err error, r *pass.Result) (wait reason.Finding) {
 	d := &p.Membership
 	log := klog.FromContext(ctx).WithValues("action", d.Action, "member", d.Member, "name", d.Name, "node", d.Node, "machine", d.Machine, "peerURL", d.PeerURL)
 	switch {
@@ -229,7 +232,7 @@ func (c *controller) conclude(ctx context.Context, p *pass.Pass, err error, r *p
 		log.Info("member list changed")
 		c.backoff = 0
 		c.changedAt, r.Again = c.Clock.Now(), true
-		c.record(p, d.Machine, eventOf[d.Action], d.Message())
+		c.recordEvent(p, d.Machine, eventOf[d.Action], d.Message())
 		return reason.Finding{}
 	case errors.Is(err, pass.ErrLeaseNotFresh):
 		log.Error(err, "membership change not sent")
@@ -237,26 +240,26 @@ func (c *controller) conclude(ctx context.Context, p *pass.Pass, err error, r *p
 	case errors.Is(err, etcdclient.ErrOutcomeUnknown):
 		log.Error(err, "the outcome of the membership change is not known")
 		c.changedAt, r.Again = c.Clock.Now(), true
-		c.doubt.raise(c.changedAt)
-		clear(c.quiet)
-		c.record(p, d.Machine, eventOf[d.Action], d.Message()+"; the outcome is not known")
+		c.unknownOutcome.begin(c.changedAt)
+		clear(c.healthySince)
+		c.recordEvent(p, d.Machine, eventOf[d.Action], d.Message()+"; the outcome is not known")
 		return waitFor(d, reason.ChangeOutcomeUnknown)
 	case errors.Is(err, etcdclient.ErrAlreadyExists):
 		message := fmt.Sprintf("a member with peer URL %s exists", d.PeerURL)
-		if len(c.existing.changed(map[string]string{d.PeerURL: message}, c.Clock.Now())) > 0 {
-			c.record(p, d.Machine, eventAlreadyAdded, message)
+		if len(c.duplicatePeerEvents.dueSubjects(map[string]string{d.PeerURL: message}, c.Clock.Now())) > 0 {
+			c.recordEvent(p, d.Machine, eventAlreadyAdded, message)
 		}
 		return postpone(d, pass.Outdated(message), r)
 	case errors.Is(err, etcdclient.ErrSetChanged), errors.Is(err, etcdclient.ErrMemberNotFound), errors.Is(err, etcdclient.ErrNotLearner):
 		return postpone(d, pass.Outdated("the etcd member list has changed since the decision"), r)
 	}
-	for _, refusal := range refusals {
+	for _, refusal := range retryableErrors {
 		if errors.Is(err, refusal) {
 			log.V(2).Info("etcd refused the change", "reason", err.Error())
 			wait = waitFor(d, reason.RefusedByEtcd)
 			wait.Other = refusal.Error()
 			if d.Action == membership.PromoteLearner || d.Action == membership.RemoveMember {
-				c.refusal, c.retryAt, c.backoff = wait, c.Clock.Now().Add(c.backoff), min(2*c.backoff+time.Second, pass.Busy)
+				c.lastEtcdRefusal, c.retryAt, c.backoff = wait, c.Clock.Now().Add(c.backoff), min(2*c.backoff+time.Second, pass.Busy)
 			}
 			return wait
 		}

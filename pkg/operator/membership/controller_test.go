@@ -195,7 +195,7 @@ func TestNothingIsWrittenWhileUnmanaged(t *testing.T) {
 				h.settle()
 				for range 3 {
 					h.sync(h.observe(remove(h, 2, 0)))
-					<-time.After(apart)
+					<-time.After(listSettleTime)
 				}
 				h.wantSent()
 				h.wantEvents()
@@ -215,7 +215,7 @@ func TestAProcessThatStartsChangesNothingBeforeTwoListsTenSecondsApartAgree(t *t
 			h.sync(h.observe(remove(h, 2, 0)))
 			h.wantSent()
 			h.wantCondition("Progressing", yes, reason.ChangeOutcomeUnknown)
-			<-time.After(apart - time.Second)
+			<-time.After(listSettleTime - time.Second)
 			// Somebody adds a learner, so the second list is another first.
 			if h.id(4) == 0 {
 				list := h.list()
@@ -269,7 +269,7 @@ func TestAfterAnUnknownOutcomeNothingChangesBeforeTwoListsTenSecondsApartAgree(t
 		first := h.observe(retry)
 		h.sync(first)
 		h.wantSent()
-		<-time.After(apart - time.Millisecond)
+		<-time.After(listSettleTime - time.Millisecond)
 		h.sync(h.observe(retry))
 		h.wantSent()
 		// The list of a pass that began less than 10 s after the first list was in hand does not count; one that did does.
@@ -288,7 +288,7 @@ func TestAListThatIsNotKnownSettlesNoDoubt(t *testing.T) {
 			p := h.observe(remove(h, 2, 0))
 			p.Snapshot.MemberList = facts.Unknown
 			h.sync(p)
-			<-time.After(apart)
+			<-time.After(listSettleTime)
 		}
 		h.sync(h.observe(remove(h, 2, 0)))
 		h.wantSent()

@@ -2,6 +2,6 @@
 // most one in each pass (invariant I2), and reports what it waits for.
 //
 // Nothing is sent unless live facts confirm the decision, the lease is fresh, and the members are those that were judged
-// (invariant I6). After a change that timed out, nothing is sent until two member lists agree: doubt.go. The call may
+// (invariant I6). After a change that timed out, nothing is sent until two member lists agree: outcome.go. The call may
 // land even later, so it stays recorded until that is ruled out: calls.go.
 package membership

@@ -27,9 +27,9 @@ var eventOf = map[membership.Action]string{
 	membership.UpdatePeerURL: eventUpdate,
 }
 
-// record writes an event on the operator, where procedures expect it, and on the Machine that it is about, for whoever
+// recordEvent writes an event on the operator, where procedures expect it, and on the Machine that it is about, for whoever
 // replaces that Machine (rule R9.5).
-func (c *controller) record(p *pass.Pass, machine facts.MachineName, why, message string) {
+func (c *controller) recordEvent(p *pass.Pass, machine facts.MachineName, why, message string) {
 	c.Recorder.Event(why, message)
 	if m := machineOf(p, machine); m != nil {
 		c.EventOn(m, corev1.EventTypeNormal, why, message)
@@ -44,11 +44,11 @@ func (c *controller) recordRefusals(p *pass.Pass) {
 		if r.Action != membership.RemoveMember || machine == nil || !machine.Deleting || r.Reason == reason.WaitingForAnotherChange {
 			continue
 		}
-		line := say(p, r.Finding)
+		line := findingLine(p, r.Finding)
 		reasons[string(r.Machine)], lines[string(r.Machine)] = line.Reason, line
 	}
-	for _, machine := range c.refused.changed(reasons, c.Clock.Now()) {
-		c.record(p, facts.MachineName(machine), eventNotRemoved, lines[machine].Text)
+	for _, machine := range c.blockedRemovalEvents.dueSubjects(reasons, c.Clock.Now()) {
+		c.recordEvent(p, facts.MachineName(machine), eventNotRemoved, lines[machine].Text)
 	}
 }
 
@@ -61,27 +61,27 @@ func machineOf(p *pass.Pass, name facts.MachineName) *facts.Machine {
 	return nil
 }
 
-// newsPause is how often at most an event says something new about the same subject.
-const newsPause = 5 * time.Minute
+// eventInterval is how often at most an event says something new about the same subject.
+const eventInterval = 5 * time.Minute
 
-// news is what was last said about each subject, and when, so that an event is written when what it says changes and not in
+// eventThrottle remembers the last event about each subject, so that one is written when its text changes, and not in
 // every pass.
-type news map[string]struct {
+type eventThrottle map[string]struct {
 	what string
 	at   time.Time
 }
 
-// changed takes what a pass has to say about each subject, and returns those about which it is new, in order.
-func (n news) changed(current map[string]string, now time.Time) []string {
+// dueSubjects takes what a pass has to say about each subject, and returns those about which it is new, in order.
+func (n eventThrottle) dueSubjects(current map[string]string, now time.Time) []string {
 	for subject, last := range n {
-		if _, has := current[subject]; !has && now.Sub(last.at) >= newsPause {
+		if _, has := current[subject]; !has && now.Sub(last.at) >= eventInterval {
 			delete(n, subject)
 		}
 	}
 	var changed []string
 	for subject, what := range current {
 		last, known := n[subject]
-		if known && (last.what == what || now.Sub(last.at) < newsPause) {
+		if known && (last.what == what || now.Sub(last.at) < eventInterval) {
 			continue
 		}
 		last.what, last.at = what, now

@@ -10,26 +10,26 @@ import (
 )
 
 func TestNewsIsSaidOnceAndAtMostOnceInFiveMinutes(t *testing.T) {
-	type say = map[string]string
-	now, news := factstest.Epoch, news{}
+	type findingLine = map[string]string
+	now, eventThrottle := factstest.Epoch, eventThrottle{}
 	for i, p := range []struct {
 		after   time.Duration
-		current say
+		current findingLine
 		want    []string
 	}{
-		{0, say{"a": "x"}, []string{"a"}},
-		{time.Minute, say{"a": "x", "b": "x"}, []string{"b"}},
-		{time.Minute, say{"a": "y", "b": "x"}, nil},
-		{2*time.Minute + 59*time.Second, say{"a": "y", "b": "x"}, nil},
-		{time.Second, say{"a": "y", "b": "x"}, []string{"a"}},
-		{time.Hour, say{"a": "y"}, nil},
-		{time.Minute, say{}, nil},
-		{time.Minute, say{"a": "y", "b": "x"}, []string{"a", "b"}},
-		{time.Minute, say{}, nil},
-		{time.Minute, say{"a": "z"}, nil},
+		{0, findingLine{"a": "x"}, []string{"a"}},
+		{time.Minute, findingLine{"a": "x", "b": "x"}, []string{"b"}},
+		{time.Minute, findingLine{"a": "y", "b": "x"}, nil},
+		{2*time.Minute + 59*time.Second, findingLine{"a": "y", "b": "x"}, nil},
+		{time.Second, findingLine{"a": "y", "b": "x"}, []string{"a"}},
+		{time.Hour, findingLine{"a": "y"}, nil},
+		{time.Minute, findingLine{}, nil},
+		{time.Minute, findingLine{"a": "y", "b": "x"}, []string{"a", "b"}},
+		{time.Minute, findingLine{}, nil},
+		{time.Minute, findingLine{"a": "z"}, nil},
 	} {
 		now = now.Add(p.after)
-		if diff := cmp.Diff(p.want, news.changed(p.current, now)); diff != "" {
+		if diff := cmp.Diff(p.want, eventThrottle.dueSubjects(p.current, now)); diff != "" {
 			t.Errorf("pass %d (-want +got):\n%s", i, diff)
 		}
 	}

@@ -106,7 +106,7 @@ type conn struct {
 	url string
 }
 
-func (c conn) record(format string, args ...any) {
+func (c conn) recordEvent(format string, args ...any) {
 	c.h.mu.Lock()
 	c.h.sent = append(c.h.sent, fmt.Sprintf(format, args...)+" at "+strings.TrimPrefix(strings.TrimSuffix(c.url, ":2379"), "https://192.0.2."))
 	before := c.h.before
@@ -117,17 +117,17 @@ func (c conn) record(format string, args ...any) {
 }
 
 func (c conn) AddLearner(ctx context.Context, urls []string) (facts.MemberID, error) {
-	c.record("add")
+	c.recordEvent("add")
 	return c.Conn.AddLearner(ctx, urls)
 }
 
 func (c conn) Promote(ctx context.Context, id facts.MemberID) error {
-	c.record("promote")
+	c.recordEvent("promote")
 	return c.Conn.Promote(ctx, id)
 }
 
 func (c conn) Remove(ctx context.Context, id facts.MemberID) error {
-	c.record("remove %d", c.h.number(id))
+	c.recordEvent("remove %d", c.h.number(id))
 	return c.Conn.Remove(ctx, id)
 }
 
@@ -136,7 +136,7 @@ func (c conn) Update(ctx context.Context, id facts.MemberID, url string) error {
 }
 
 func (c conn) MoveLeader(ctx context.Context, to facts.MemberID) error {
-	c.record("move leader to %d", c.h.number(to))
+	c.recordEvent("move leader to %d", c.h.number(to))
 	return c.Conn.MoveLeader(ctx, to)
 }
 
@@ -239,7 +239,7 @@ func (h *harness) again() {
 func (h *harness) settle() {
 	h.Helper()
 	h.sync(h.observe(nil))
-	<-time.After(apart)
+	<-time.After(listSettleTime)
 	h.sync(h.observe(nil))
 }
 

@@ -11,7 +11,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// isUnread: the decision is to wait since a fact is not known that every judgement rests on.
+// isUnread reports whether a decision waits because a fact is unknown that every judgement needs.
 func isUnread(headline reason.Reason) bool {
 	return slices.Contains([]reason.Reason{
 		reason.MemberListUnknown, reason.FactsContradict, reason.MachineAPIUnknown, reason.MachinesUnknown,
@@ -19,18 +19,18 @@ func isUnread(headline reason.Reason) bool {
 	}, headline)
 }
 
-// findings are all that a pass found, what a change waits for first.
-func findings(p *pass.Pass, wait reason.Finding) []pass.Line {
+// findingLines returns all that a pass found, beginning with what the change waits for.
+func findingLines(p *pass.Pass, wait reason.Finding) []pass.Line {
 	var all []pass.Line
 	if wait.Reason != "" {
 		all = pass.Say(wait)
 	}
-	all = append(all, say(p, p.Membership.Finding))
+	all = append(all, findingLine(p, p.Membership.Finding))
 	for _, r := range p.Membership.Refused {
-		all = append(all, say(p, r.Finding))
+		all = append(all, findingLine(p, r.Finding))
 	}
 	for _, w := range p.Membership.Warnings {
-		all = append(all, say(p, w.Finding))
+		all = append(all, findingLine(p, w.Finding))
 	}
 	// The installer reports a missing manifest, and brings it back about when this would advise deleting the Node (rule R13.4).
 	return slices.DeleteFunc(all, func(l pass.Line) bool {
@@ -42,9 +42,9 @@ func findings(p *pass.Pass, wait reason.Finding) []pass.Line {
 	})
 }
 
-// progress says what is under way: the replacement of each Machine that is deleting and hosts a member, for as long as it
+// progressLines says what is under way: the replacement of each Machine that is deleting and hosts a member, for as long as it
 // takes, and what else is done or waited for until it is Degraded (rule R9.2).
-func progress(p *pass.Pass, wait reason.Finding) []pass.Line {
+func progressLines(p *pass.Pass, wait reason.Finding) []pass.Line {
 	d := &p.Membership
 	current := d.Finding
 	if wait.Reason != "" {
@@ -64,7 +64,7 @@ func progress(p *pass.Pass, wait reason.Finding) []pass.Line {
 		}); i >= 0 && d.Machine != machine.Name {
 			finding = d.Refused[i].Finding
 		}
-		line := say(p, finding).After(fmt.Sprintf("Machine %s is being replaced: ", machine.Name))
+		line := findingLine(p, finding).After(fmt.Sprintf("Machine %s is being replaced: ", machine.Name))
 		// Without a finding, the line stays in progress even when the wait is Degraded.
 		line.About = reason.Finding{}
 		lines = append(lines, line)
@@ -73,27 +73,27 @@ func progress(p *pass.Pass, wait reason.Finding) []pass.Line {
 		lines = append(pass.Say(current), lines...)
 	}
 	if d.Reason == reason.WaitingForNode {
-		lines = append(lines, say(p, d.Finding))
+		lines = append(lines, findingLine(p, d.Finding))
 	}
 	for _, w := range d.Warnings {
 		if w.Reason == reason.TooFewMasters {
-			lines = append(lines, say(p, w.Finding))
+			lines = append(lines, findingLine(p, w.Finding))
 		}
 	}
 	for _, r := range d.Refused {
-		// A member that should go and has no Machine is under way by itself. Where no Machine has a member, a host that
-		// reboots is nothing under way.
+		// The pending removal of a member without a Machine is progress. Without the Machine API it is not, since the
+		// host may only be rebooting.
 		lost := r.Action == membership.RemoveMember && r.Machine == "" && p.Snapshot.MachineAPI.Holds()
 		if lost || r.Reason == reason.WaitingToMendMember || r.Action != membership.RemoveMember && !membership.Rests(r.Reason) {
-			lines = append(lines, say(p, r.Finding))
+			lines = append(lines, findingLine(p, r.Finding))
 		}
 	}
 	return lines
 }
 
-// say words a finding. If a removal waits for a replacement, it adds what the replacement waits for: nobody made one, or one
+// findingLine words a finding. If a removal waits for a replacement, it adds what the replacement waits for: nobody made one, or one
 // is there and something keeps it from voting.
-func say(p *pass.Pass, f reason.Finding) pass.Line {
+func findingLine(p *pass.Pass, f reason.Finding) pass.Line {
 	line := pass.Say(f)[0]
 	if f.Reason != reason.WaitingForReplacementVoter {
 		return line

@@ -14,17 +14,17 @@ import (
 // The member list is unknown when quorum is lost, and that is the worst time to delete a Machine.
 func TestALineThatIsKeptLosesItsAdviceToDelete(t *testing.T) {
 	lost := reason.Finding{Reason: reason.MachineNotDeleting, Subject: "node-a", Other: "machine-a"}
-	harmless := Sentence(lost)
+	safeText := Sentence(lost)
 	lost.Advice.Destroy = reason.Target{Kind: reason.TargetMachine, Name: "machine-a"}
 	d := deadlines{}
-	d.due(Say(lost), false, epoch)
-	if due := d.due(Say(lost), false, epoch.Add(time.Hour)); len(due) != 1 || !strings.Contains(due[0].Text, "oc delete") {
+	d.overdueLines(Say(lost), false, epoch)
+	if due := d.overdueLines(Say(lost), false, epoch.Add(time.Hour)); len(due) != 1 || !strings.Contains(due[0].Text, "oc delete") {
 		t.Errorf("while the facts are known: %+v", due)
 	}
-	if due := d.due(nil, true, epoch.Add(2*time.Hour)); len(due) != 1 || due[0].Text != harmless {
+	if due := d.overdueLines(nil, true, epoch.Add(2*time.Hour)); len(due) != 1 || due[0].Text != safeText {
 		t.Errorf("while they are not: %+v", due)
 	}
-	if kept := withFormer(nil, []Line{Say(lost)[0].After("first: ")}); kept[0].Text != "first: "+harmless {
+	if kept := withEarlierLines(nil, []Line{Say(lost)[0].After("first: ")}); kept[0].Text != "first: "+safeText {
 		t.Errorf("with a text before it: %+v", kept)
 	}
 }
@@ -44,7 +44,7 @@ func TestOnlyErrorsOfGoDrift(t *testing.T) {
 		}
 	}
 	for _, e := range reason.Entries {
-		if text := Sentence(reason.Finding{Reason: e.Reason}); drifting.MatchString(text) {
+		if text := Sentence(reason.Finding{Reason: e.Reason}); volatileText.MatchString(text) {
 			t.Errorf("whether %s is written depends on its wording: %s", e.Reason, text)
 		}
 	}

@@ -44,7 +44,7 @@ func (c Calls) Send(ctx context.Context, call func(context.Context) error) error
 
 // Promote gives a learner its vote.
 func (c Calls) Promote(ctx context.Context, p *Pass, change etcdclient.Change, learner facts.MemberID) error {
-	return c.recorded(ctx, p, facts.CallPromote, learner, func(ctx context.Context) error {
+	return c.sendRecorded(ctx, p, facts.CallPromote, learner, func(ctx context.Context) error {
 		return c.Etcd.Promote(ctx, change, learner)
 	})
 }
@@ -54,7 +54,7 @@ func (c Calls) Remove(ctx context.Context, p *Pass, change etcdclient.Change, pe
 	if err := Permits(permit, gate.Removal, gate.Repair); err != nil {
 		return err
 	}
-	return c.recorded(ctx, p, facts.CallRemove, permit.Member(), func(ctx context.Context) error {
+	return c.sendRecorded(ctx, p, facts.CallRemove, permit.Member(), func(ctx context.Context) error {
 		return c.Etcd.Remove(ctx, change, permit.Member())
 	})
 }
@@ -65,19 +65,19 @@ func (c Calls) Defragment(ctx context.Context, p *Pass, change etcdclient.Change
 		return err
 	}
 	change.Through = permit.Member()
-	return c.recorded(ctx, p, facts.CallDefragment, permit.Member(), func(context.Context) error {
+	return c.sendRecorded(ctx, p, facts.CallDefragment, permit.Member(), func(context.Context) error {
 		return c.Etcd.Defragment(ctx, change)
 	})
 }
 
-// Restart makes writes to the API that restart a voter, as an open call: no precondition can make a late one fail. For
-// voter 0 it only writes. The operator's clients check the lease before each write.
+// Restart makes the writes to the API that restart a voter. It records them as an open call, because a write that timed
+// out may still be applied. For voter 0 it only writes. The operator's clients check the lease before each write.
 func (o *Operator) Restart(ctx context.Context, p *Pass, voter facts.MemberID, write func(context.Context) error) error {
 	if voter == 0 {
 		return write(ctx)
 	}
 	c := Calls{Operator: o, Lease: func(context.Context) error { return nil }}
-	return c.recorded(ctx, p, facts.CallRestart, voter, func(ctx context.Context) error {
+	return c.sendRecorded(ctx, p, facts.CallRestart, voter, func(ctx context.Context) error {
 		err := write(ctx)
 		var answer apierrors.APIStatus
 		if refused := errors.As(err, &answer) && answer.Status().Code < http.StatusInternalServerError; err != nil && !refused {
@@ -95,12 +95,12 @@ func Permits(permit gate.Permit, purposes ...gate.Purpose) error {
 	return nil
 }
 
-// recorded checks the lease after it has written the record. So a deposed operator either sends nothing, or its successor
-// knows what may still arrive.
-func (c Calls) recorded(ctx context.Context, p *Pass, kind facts.CallKind, m facts.MemberID, send func(context.Context) error) error {
+// sendRecorded writes the call into the record, checks the lease, and only then sends. So a deposed operator either sends
+// nothing, or its successor knows what may still arrive.
+func (c Calls) sendRecorded(ctx context.Context, p *Pass, kind facts.CallKind, m facts.MemberID, send func(context.Context) error) error {
 	key, value := observe.OpenCallEntry(facts.OpenCall{Kind: kind, ClusterID: p.Snapshot.ClusterID, Member: m})
 	wasOpen := false
-	err := c.edit(ctx, func(data map[string]string) {
+	err := c.editCallRecord(ctx, func(data map[string]string) {
 		wasOpen = data[key] == value
 		data[key] = value
 	})
@@ -110,11 +110,12 @@ func (c Calls) recorded(ctx context.Context, p *Pass, kind facts.CallKind, m fac
 	if err = c.Operator.CheckAge(p); err == nil {
 		err = c.Send(ctx, send)
 	}
-	// A removal or promotion that was made shows in the member list. No answer says anything about an earlier attempt.
+	// A removal or promotion that was made shows in the member list. The entry of an earlier attempt stays, since
+	// this answer does not tell whether that one will take effect.
 	if wasOpen || errors.Is(err, etcdclient.ErrOutcomeUnknown) || err == nil && !kind.Stops() {
 		return err
 	}
-	if left := c.edit(ctx, func(data map[string]string) { delete(data, key) }); left != nil {
+	if left := c.editCallRecord(ctx, func(data map[string]string) { delete(data, key) }); left != nil {
 		klog.FromContext(ctx).Error(left, "a call that was answered stays recorded until it is ruled out", "call", key)
 	}
 	return err
@@ -122,7 +123,7 @@ func (c Calls) recorded(ctx context.Context, p *Pass, kind facts.CallKind, m fac
 
 // Forget deletes the entries of the record that can no longer land, by their keys and values.
 func (c Calls) Forget(ctx context.Context, entries map[string]string) error {
-	return c.edit(ctx, func(data map[string]string) {
+	return c.editCallRecord(ctx, func(data map[string]string) {
 		maps.DeleteFunc(data, func(key, value string) bool {
 			old, over := entries[key]
 			return over && old == value
@@ -130,7 +131,7 @@ func (c Calls) Forget(ctx context.Context, entries map[string]string) error {
 	})
 }
 
-func (c Calls) edit(ctx context.Context, change func(map[string]string)) error {
+func (c Calls) editCallRecord(ctx context.Context, change func(map[string]string)) error {
 	if c.Operator.CallRecord == nil {
 		return nil
 	}

@@ -26,22 +26,22 @@ type Line struct {
 	// About is the finding that the line words. Its Reason says after how long the line is Degraded. A line without a finding
 	// is Degraded at once.
 	About reason.Finding
-	// harmless is Text without its advice to destroy something; empty if it has none.
-	harmless string
+	// safeText is Text without its advice to destroy something; empty if it has none.
+	safeText string
 }
 
 // After returns the line with a text before it.
 func (l Line) After(text string) Line {
 	l.Text = text + l.Text
-	if l.harmless != "" {
-		l.harmless = text + l.harmless
+	if l.safeText != "" {
+		l.safeText = text + l.safeText
 	}
 	return l
 }
 
-// stale returns the line for a pass that could not check it: unknown facts never lead to advice to delete (rule R9.7).
-func (l Line) stale() Line {
-	l.Text, l.harmless = cmp.Or(l.harmless, l.Text), ""
+// withoutDestructiveAdvice returns the line for a pass that could not check it: unknown facts never lead to advice to delete (rule R9.7).
+func (l Line) withoutDestructiveAdvice() Line {
+	l.Text, l.safeText = cmp.Or(l.safeText, l.Text), ""
 	l.About.Advice.Destroy = reason.Target{}
 	return l
 }
@@ -53,7 +53,7 @@ func Say(findings ...reason.Finding) []Line {
 		lines[i] = Line{Reason: string(f.Reason), Text: Sentence(f), About: f}
 		if f.Advice.Destroy.Kind != "" {
 			f.Advice.Destroy = reason.Target{}
-			lines[i].harmless = Sentence(f)
+			lines[i].safeText = Sentence(f)
 		}
 	}
 	return lines
@@ -77,24 +77,24 @@ func Sentence(f reason.Finding) string {
 	return f.Message() + " (to unblock: " + unblock + ")"
 }
 
-// drifting matches two parts of the error texts of Go's net and crypto/x509 that differ in each pass while a fault lasts: the
+// volatileText matches two parts of the error texts of Go's net and crypto/x509 that differ in each pass while a fault lasts: the
 // local port of a connection, and the time at which a certificate was refused. gRPC passes these errors on only as text. It matches
 // no sentence of ours.
-var drifting = regexp.MustCompile(`:\d+-(>|\\u003e)|current time \S+`)
+var volatileText = regexp.MustCompile(`:\d+-(>|\\u003e)|current time \S+`)
 
 // SayTheSame reports whether two texts, plain or JSON, differ at most in numbers that drift. Such a change is not worth a write,
 // which goes to the etcd that is in trouble.
 func SayTheSame(a, b string) bool {
-	return a == b || drifting.ReplaceAllString(a, "") == drifting.ReplaceAllString(b, "")
+	return a == b || volatileText.ReplaceAllString(a, "") == volatileText.ReplaceAllString(b, "")
 }
 
-func (l Line) has() bool { return l.About.Reason != "" }
+func (l Line) hasFinding() bool { return l.About.Reason != "" }
 
 // subject identifies what a line is about from one pass to the next: counts and words may change meanwhile.
 type subject struct{ reason, of string }
 
 func (l Line) subject() subject {
-	if !l.has() {
+	if !l.hasFinding() {
 		return subject{l.Reason, l.Text}
 	}
 	return subject{string(l.About.Reason), l.About.Subject}
@@ -125,28 +125,28 @@ func OnlyDegraded(name string) func(p *Pass, degraded, progress []Line) []operat
 
 // deadlines count since when each finding was found in every pass (rule R9.2). They live in memory only: a restart delays
 // Degraded by at most the deadline, and never shows it too early.
-type deadlines map[subject]lasting
+type deadlines map[subject]trackedFinding
 
-// lasting is a finding as it was worded last, and when it was found first.
-type lasting struct {
+// trackedFinding is a finding as it was worded last, and when it was found first.
+type trackedFinding struct {
 	line  Line
 	since time.Time
 }
 
-// due takes what a pass found, and returns what has lasted too long, in the order given and each once. If something was
+// overdueLines takes what a pass found, and returns what has lasted too long, in the order given and each once. If something was
 // unread, earlier findings that the pass lacks are kept, and follow.
-func (d deadlines) due(found []Line, unread bool, now time.Time) []Line {
+func (d deadlines) overdueLines(found []Line, unread bool, now time.Time) []Line {
 	var due []Line
 	present := map[subject]bool{}
 	if unread {
 		former := slices.SortedFunc(maps.Keys(d), func(a, b subject) int { return cmp.Or(cmp.Compare(a.reason, b.reason), cmp.Compare(a.of, b.of)) })
 		var lines []Line
 		for _, s := range former {
-			if line := d[s].line; line.has() {
+			if line := d[s].line; line.hasFinding() {
 				lines = append(lines, line)
 			}
 		}
-		found = withFormer(found, lines)
+		found = withEarlierLines(found, lines)
 	}
 	for _, line := range found {
 		s := line.subject()
@@ -155,28 +155,28 @@ func (d deadlines) due(found []Line, unread bool, now time.Time) []Line {
 		if before, known := d[s]; known {
 			since = before.since
 		}
-		d[s] = lasting{line, since}
+		d[s] = trackedFinding{line, since}
 		if isDue(line, now.Sub(since)) && !slices.Contains(due, line) {
 			due = append(due, line)
 		}
 	}
-	maps.DeleteFunc(d, func(s subject, _ lasting) bool { return !present[s] })
+	maps.DeleteFunc(d, func(s subject, _ trackedFinding) bool { return !present[s] })
 	return due
 }
 
-// withFormer returns the lines of a pass, and those of earlier ones about anything else.
-func withFormer(lines, former []Line) []Line {
+// withEarlierLines returns the lines of a pass, and those of earlier ones about anything else.
+func withEarlierLines(lines, former []Line) []Line {
 	all := slices.Clone(lines)
 	for _, f := range former {
 		if !slices.ContainsFunc(lines, func(l Line) bool { return l.subject() == f.subject() }) {
-			all = append(all, f.stale())
+			all = append(all, f.withoutDestructiveAdvice())
 		}
 	}
 	return all
 }
 
 func isDue(l Line, lasted time.Duration) bool {
-	if !l.has() {
+	if !l.hasFinding() {
 		return true
 	}
 	entry, _ := reason.Lookup(l.About.Reason)

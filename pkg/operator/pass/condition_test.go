@@ -13,7 +13,7 @@ import (
 
 var (
 	epoch = time.Date(2026, time.January, 1, 0, 0, 0, 0, time.UTC)
-	// stale is a finding with a deadline of 60 minutes, alarm one that is due at once, spare one that never is.
+	// withoutDestructiveAdvice is a finding with a deadline of 60 minutes, alarm one that is due at once, spare one that never is.
 	stale = reason.Finding{Reason: reason.WaitingForReplacementVoter, Subject: "node-a", Have: 2, Need: 3}
 	alarm = reason.Finding{Reason: reason.MemberOutOfSpace, Subject: "node-b"}
 	spare = reason.Finding{Reason: reason.EnoughVoters, Subject: "node-e", Have: 4, Need: 4}
@@ -66,7 +66,7 @@ func TestDeadlines(t *testing.T) {
 			for i, p := range passes {
 				now = now.Add(p.after)
 				var due []reason.Finding
-				for _, line := range deadlines.due(Say(p.findings...), p.unread, now) {
+				for _, line := range deadlines.overdueLines(Say(p.findings...), p.unread, now) {
 					due = append(due, line.About)
 				}
 				if diff := cmp.Diff(p.want, due); diff != "" {

@@ -70,13 +70,13 @@ type runner struct {
 	// conditions are those to be shown; nil for what is there. written are those that were written last.
 	conditions, written []operatorv1.OperatorCondition
 	writtenAt           time.Time
-	// hindered: the last pass ended with an error.
-	hindered bool
+	// hadError: the last pass ended with an error.
+	hadError bool
 	next     time.Time
 }
 
-// New returns a library-go controller that runs c after each pass, and shows its conditions again whenever the etcd resource
-// changes. It is to be run with one worker, as all controllers of this operator are.
+// New returns a library-go controller that runs c after each pass, and then rewrites any of its conditions that differ.
+// It is to be run with one worker, as all controllers of this operator are.
 func New(o *Operator, c Controller) factory.Controller {
 	return factory.New().
 		WithSync(Sync(o, c)).
@@ -115,9 +115,9 @@ func (r *runner) sync(ctx context.Context, syncContext factory.SyncContext) erro
 	ctx = klog.NewContext(ctx, klog.FromContext(ctx).WithValues("controller", r.Name, "pass", p.Number))
 	if p.Number != r.acted {
 		r.acted, r.conditions = p.Number, nil
-		r.conclude(ctx, p, r.Act(ctx, p))
+		r.handleResult(ctx, p, r.Act(ctx, p))
 	}
-	r.awaitNext(syncContext)
+	r.scheduleNextPass(syncContext)
 	// ApplyOperatorStatus compares too, but that would take a quarter of the operator's processor time.
 	if len(r.conditions) == 0 || slices.Equal(r.conditions, r.written) && Shows(status, r.written) {
 		return nil
@@ -130,7 +130,7 @@ func (r *runner) sync(ctx context.Context, syncContext factory.SyncContext) erro
 	}
 	ctx, cancel := context.WithTimeout(ctx, statusTimeout)
 	defer cancel()
-	if err := r.Client.ApplyOperatorStatus(ctx, r.Name, applied(r.conditions)); err != nil {
+	if err := r.Client.ApplyOperatorStatus(ctx, r.Name, applyConfiguration(r.conditions)); err != nil {
 		return fmt.Errorf("write conditions of %s: %w", r.Name, err)
 	}
 	r.written, r.writtenAt = r.conditions, r.Clock.Now()
@@ -146,10 +146,10 @@ func Shows(status *operatorv1.OperatorStatus, conditions []operatorv1.OperatorCo
 	})
 }
 
-// conclude asks for the next pass and words the conditions.
-func (r *runner) conclude(ctx context.Context, p *Pass, result Result) {
+// handleResult asks for the next pass and words the conditions.
+func (r *runner) handleResult(ctx context.Context, p *Pass, result Result) {
 	var failures []error
-	unmanaged, hindered := false, false
+	unmanaged, hadError := false, false
 	for _, err := range result.Errors {
 		_, outdated := errors.AsType[Outdated](err)
 		switch {
@@ -162,24 +162,24 @@ func (r *runner) conclude(ctx context.Context, p *Pass, result Result) {
 			klog.FromContext(ctx).Error(err, "sync failed")
 			failures = append(failures, err)
 		}
-		hindered = true
+		hadError = true
 	}
-	if result.Again || hindered && !r.hindered {
+	if result.Again || hadError && !r.hadError {
 		r.Source.AskForPass()
 	}
-	r.hindered, r.next = hindered, result.Next
+	r.hadError, r.next = hadError, result.Next
 	if unmanaged {
 		return
 	}
-	degraded := r.deadlines.due(result.Findings, result.Unread, r.Clock.Now())
+	degraded := r.deadlines.overdueLines(result.Findings, result.Unread, r.Clock.Now())
 	if result.Unread {
-		result.Progress = withFormer(result.Progress, r.progress)
+		result.Progress = withEarlierLines(result.Progress, r.progress)
 	}
 	r.progress = result.Progress
-	progress := slices.DeleteFunc(slices.Clone(r.progress), func(l Line) bool { return l.has() && slices.Contains(degraded, l) })
+	progress := slices.DeleteFunc(slices.Clone(r.progress), func(l Line) bool { return l.hasFinding() && slices.Contains(degraded, l) })
 	if p.Etcd.GrowsBack() {
 		// Deadlines go on counting, so that advice which is due shows as soon as the restore stalls (rule R17.9).
-		degraded = slices.DeleteFunc(degraded, func(l Line) bool { return l.has() && !reason.ShownDuringRestore(l.About.Reason) })
+		degraded = slices.DeleteFunc(degraded, func(l Line) bool { return l.hasFinding() && !reason.ShownDuringRestore(l.About.Reason) })
 		progress = slices.DeleteFunc(progress, func(l Line) bool { return !reason.ShownDuringRestore(l.About.Reason) })
 	}
 	r.conditions = r.Conditions(p, append(SayErrors(failures...), degraded...), progress)
@@ -190,8 +190,8 @@ func (r *runner) conclude(ctx context.Context, p *Pass, result Result) {
 	}
 }
 
-// awaitNext asks for a pass once its time has come.
-func (r *runner) awaitNext(syncContext factory.SyncContext) {
+// scheduleNextPass asks for a pass once its time has come.
+func (r *runner) scheduleNextPass(syncContext factory.SyncContext) {
 	switch wait := r.next.Sub(r.Clock.Now()); {
 	case r.next.IsZero():
 	case wait > 0:
@@ -202,7 +202,7 @@ func (r *runner) awaitNext(syncContext factory.SyncContext) {
 	}
 }
 
-func applied(conditions []operatorv1.OperatorCondition) *applyoperatorv1.OperatorStatusApplyConfiguration {
+func applyConfiguration(conditions []operatorv1.OperatorCondition) *applyoperatorv1.OperatorStatusApplyConfiguration {
 	status := applyoperatorv1.OperatorStatus()
 	for _, c := range conditions {
 		status.WithConditions(applyoperatorv1.OperatorCondition().

@@ -12,24 +12,26 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/tools/record"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
-const machineNamespace = "openshift-machine-api"
+const machineNamespace = names.MachineNamespace
 
 // NewMachineEvents returns a recorder of events on Machines. Recording an event does not wait until it is written. Events are
 // written until ctx ends.
 func NewMachineEvents(ctx context.Context, client corev1client.EventsGetter, component string) record.EventRecorder {
 	broadcaster := record.NewBroadcaster(record.WithContext(ctx), record.WithCorrelatorOptions(events.RecommendedClusterSingletonCorrelatorOptions()))
-	broadcaster.StartRecordingToSink(patientSink{&corev1client.EventSinkImpl{Interface: client.Events(corev1.NamespaceAll)}})
+	broadcaster.StartRecordingToSink(retryingSink{&corev1client.EventSinkImpl{Interface: client.Events(corev1.NamespaceAll)}})
 	return broadcaster.NewRecorder(scheme.Scheme, corev1.EventSource{Component: component})
 }
 
-// patientSink lets an event be tried again that the API server failed to store. client-go would drop it, and after a
+// retryingSink lets an event be tried again that the API server failed to store. client-go would drop it, and after a
 // membership change that is likely: the API server's own connection to etcd may have been to the member that just went.
-type patientSink struct{ record.EventSink }
+type retryingSink struct{ record.EventSink }
 
 // Create implements record.EventSink.
-func (s patientSink) Create(event *corev1.Event) (*corev1.Event, error) {
+func (s retryingSink) Create(event *corev1.Event) (*corev1.Event, error) {
 	created, err := s.EventSink.Create(event)
 	if status := apierrors.APIStatus(nil); errors.As(err, &status) && status.Status().Code >= http.StatusInternalServerError {
 		// An error of another type is tried again.

@@ -15,22 +15,22 @@ import (
 // InFlight reports whether the next pass is due soon: something is not known, a member is not a healthy voter, a link fails,
 // a call is open, a Machine is going away, a revision is being installed, or the operator has something to do or to wait for.
 func InFlight(d *decide.Decisions) bool {
-	return unseen(&d.Snapshot) || moving(&d.Snapshot) || unfinished(d)
+	return hasUnknownFacts(&d.Snapshot) || isClusterChanging(&d.Snapshot) || hasPendingWork(d)
 }
 
-// unseen: what could not be read is asked for again soon.
-func unseen(s *facts.Snapshot) bool {
+// hasUnknownFacts reports whether something could not be read, which is then retried soon.
+func hasUnknownFacts(s *facts.Snapshot) bool {
 	return slices.Contains([]facts.Fact{s.MemberList, s.NodeList, s.MachineAPI, s.MachineList, s.GuardList, s.Budget.Present}, facts.Unknown)
 }
 
-func moving(s *facts.Snapshot) bool {
+func isClusterChanging(s *facts.Snapshot) bool {
 	return slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Learner || !m.IsHealthy() || m.OldAddress || m.Weak() != "" }) ||
 		slices.ContainsFunc(s.Links, func(l facts.Link) bool { return !l.Reaches.Holds() }) || len(s.OpenCalls) > 0 || s.OpenCallsUnknown ||
 		slices.ContainsFunc(s.Machines, func(m facts.Machine) bool { return m.Deleting }) ||
 		slices.ContainsFunc(s.NodeStatuses, func(n facts.NodeStatus) bool { return n.Target != 0 })
 }
 
-func unfinished(d *decide.Decisions) bool {
+func hasPendingWork(d *decide.Decisions) bool {
 	return d.Membership.Action != membership.Wait || d.Membership.Reason != reason.MembershipAsExpected ||
 		d.Defrag.Hold != "" ||
 		slices.ContainsFunc(d.Rollout.Install, func(n rollout.NodePermission) bool { return n.Answer != rollout.MustWait }) ||

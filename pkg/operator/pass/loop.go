@@ -28,12 +28,12 @@ const (
 )
 
 // A replacement is a chain of steps, each in a pass of its own. So while members change, a controller that has taken one
-// gets its pass after shortRest. Changed objects do not: most are echoes of those steps, and a pass costs each host
-// several TLS handshakes. For the same reason there are at most shortRests in a row, and then shortRestsPerSecond.
+// gets its pass after fastPassDelay. Changed objects do not: most are echoes of those steps, and a pass costs each host
+// several TLS handshakes. For the same reason there are at most fastPassBurst in a row, and then fastPassesPerSecond.
 const (
-	shortRest           = 100 * time.Millisecond
-	shortRests          = 60
-	shortRestsPerSecond = 0.2
+	fastPassDelay       = 100 * time.Millisecond
+	fastPassBurst       = 60
+	fastPassesPerSecond = 0.2
 )
 
 // Observer observes the cluster, once at a time.
@@ -81,16 +81,16 @@ func NewLoop(config LoopConfig) *Loop {
 // Run makes passes until ctx ends: at once, then Busy or Idle apart, and earlier if something changed or AskForPass was
 // called, but with a rest between two.
 func (l *Loop) Run(ctx context.Context) {
-	allowance := flowcontrol.NewTokenBucketPassiveRateLimiterWithClock(shortRestsPerSecond, shortRests, l.config.Clock)
+	allowance := flowcontrol.NewTokenBucketPassiveRateLimiterWithClock(fastPassesPerSecond, fastPassBurst, l.config.Clock)
 	for ctx.Err() == nil {
 		began := l.config.Clock.Now()
-		pace := l.once(ctx)
+		pace := l.runOnePass(ctx)
 		var endsRest <-chan struct{}
 		if p := l.Latest(); p != nil && membersChange(&p.Decisions) && allowance.TryAccept() {
 			endsRest = l.asked
 		}
-		l.sleep(ctx, shortRest, nil)
-		l.sleep(ctx, Rest-shortRest, endsRest)
+		l.sleep(ctx, fastPassDelay, nil)
+		l.sleep(ctx, Rest-fastPassDelay, endsRest)
 		l.sleep(ctx, pace-l.config.Clock.Since(began), l.wake)
 	}
 }
@@ -106,8 +106,8 @@ func (l *Loop) sleep(ctx context.Context, d time.Duration, wake <-chan struct{})
 	}
 }
 
-// once makes a pass and returns how long after its beginning the next one is due.
-func (l *Loop) once(ctx context.Context) time.Duration {
+// runOnePass makes a pass and returns how long after its beginning the next one is due.
+func (l *Loop) runOnePass(ctx context.Context) time.Duration {
 	// What changes from here on may not be seen by this pass, so it asks for another.
 	for _, c := range []chan struct{}{l.asked, l.wake} {
 		select {
@@ -122,7 +122,7 @@ func (l *Loop) once(ctx context.Context) time.Duration {
 		// An observation that was broken off knows less than there is to know.
 		return 0
 	}
-	p := l.judge(seen)
+	p := l.decidePass(seen)
 	l.publish(ctx, p)
 	if InFlight(&p.Decisions) {
 		return Busy
@@ -130,8 +130,8 @@ func (l *Loop) once(ctx context.Context) time.Duration {
 	return Idle
 }
 
-// judge makes a pass of what was seen.
-func (l *Loop) judge(seen observe.Observation) *Pass {
+// decidePass makes a pass of what was seen.
+func (l *Loop) decidePass(seen observe.Observation) *Pass {
 	for _, add := range l.config.AddFacts {
 		add(&seen.Snapshot)
 	}
@@ -142,7 +142,7 @@ func (l *Loop) judge(seen observe.Observation) *Pass {
 func (l *Loop) JudgeAgain(ctx context.Context, p *Pass) *Pass {
 	seen := l.config.Observer.Reread(ctx, p.Etcd, &p.Snapshot)
 	seen.Endpoints = p.Endpoints
-	now := l.judge(seen)
+	now := l.decidePass(seen)
 	now.Number = p.Number
 	return now
 }

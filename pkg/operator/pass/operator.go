@@ -22,8 +22,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 )
 
-// maxAge is how old a pass may be when something is written that rests on it (rule R10.2).
-const maxAge = 15 * time.Second
+// maxPassAge is how old a pass may be when something is written that rests on it (rule R10.2).
+const maxPassAge = 15 * time.Second
 
 // managedTimeout bounds the live read of spec.managementState, so that an API server that hangs holds no controller up.
 const managedTimeout = 5 * time.Second
@@ -99,7 +99,7 @@ func (o *Operator) MayWrite(ctx context.Context) error {
 	return nil
 }
 
-// Confirm decides again right before a write (rule R10.2). It reads live everything that the cores rest on, and returns their
+// Confirm decides again right before a write (rule R10.2). It reads live every input of pkg/decide, and returns its
 // decisions. The writer does only what both passes say. What could not be read is unknown, and among the Faults.
 //
 // Nothing may be written on an error: Outdated when the pass is too old or etcd's members are not those that were judged
@@ -143,8 +143,8 @@ func (o *Operator) ConfirmObjects(ctx context.Context, p *Pass) (*Pass, error) {
 
 // CheckAge returns Outdated when a pass is too old for a write that rests on it.
 func (o *Operator) CheckAge(p *Pass) error {
-	if o.Clock.Since(p.Snapshot.ObservedAt) > maxAge {
-		return Outdated("reading the cluster took longer than " + maxAge.String())
+	if o.Clock.Since(p.Snapshot.ObservedAt) > maxPassAge {
+		return Outdated("reading the cluster took longer than " + maxPassAge.String())
 	}
 	return nil
 }

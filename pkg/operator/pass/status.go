@@ -165,14 +165,14 @@ func (s *Status) onlyMessagesChange(conditions map[string]operatorv1.OperatorCon
 func (s *Status) writeConditions(ctx context.Context, conditions map[string]operatorv1.OperatorCondition) (wrote bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, statusTimeout)
 	defer cancel()
-	// It waits before it reads. Otherwise the writers that it has waited for would always make its version old.
+	// Wait for the rate limit before reading, or the writes during that wait would cause a conflict.
 	err = s.withinLimit(ctx, func() error {
 		spec, status, version, err := s.GetOperatorStateWithQuorum(ctx)
 		if err != nil {
 			return fmt.Errorf("read the etcd resource: %w", err)
 		}
 		if !IsManaged(spec) {
-			// That one says that "Removed" is not supported (rule R9.5).
+			// Write only the condition which reports that "Removed" is not supported (rule R9.5).
 			maps.DeleteFunc(conditions, func(name string, _ operatorv1.OperatorCondition) bool {
 				return name != condition.ManagementStateDegradedConditionType
 			})

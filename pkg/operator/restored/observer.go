@@ -12,12 +12,13 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
 const (
-	namespace   = "openshift-etcd"
+	namespace   = names.EtcdNamespace
 	readTimeout = 5 * time.Second
 )
 

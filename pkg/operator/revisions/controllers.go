@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -22,7 +23,7 @@ const (
 	// instance is the first part of the names of field managers, the same as those of older operators: otherwise their
 	// fields would stay behind after an upgrade.
 	instance  = "etcd"
-	namespace = "openshift-etcd"
+	namespace = names.EtcdNamespace
 	staticPod = "etcd"
 	// folders is the beginning of the names of the folders that revisions have on the hosts.
 	folders = "etcd-pod"

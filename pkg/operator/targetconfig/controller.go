@@ -11,6 +11,7 @@ import (
 	corelisters "k8s.io/client-go/listers/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -18,7 +19,7 @@ const (
 	// Name is the controller's name and the prefix of its conditions.
 	Name = "TargetConfigController"
 
-	namespace = "openshift-etcd"
+	namespace = names.EtcdNamespace
 	configMap = "etcd-pod"
 
 	// PodKey is the key with the manifest in ConfigMap etcd-pod.

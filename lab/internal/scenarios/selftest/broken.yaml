@@ -12,7 +12,7 @@
   rule: R6.3
   about: a healthy voter is removed while one fewer than desired would remain
   changes: &one-fewer
-  - function: pkg/decide/gate.question.replaced
+  - function: pkg/decide/gate.question.checkHealthyRemoval
     begin: |
       q.Desired.Replicas--
       defer func() { q.Desired.Replicas++ }()
@@ -28,7 +28,7 @@
   rule: R9.2
   about: no condition reports which Machine is being replaced
   changes:
-  - function: pkg/operator/membership.progress
+  - function: pkg/operator/membership.progressLines
     begin: return nil
   breaks: a condition names every deleting Machine, with a Reason [L4 R9.1 R9.2]
 - scenario: replace-one
@@ -62,7 +62,7 @@
   changes:
   - function: pkg/decide/gate.question.staysUp
     begin: return true
-  - function: pkg/decide/gate.question.linked
+  - function: pkg/decide/gate.question.checkPeerLinks
     begin: return reason.Finding{}
   breaks: "did not hold all the time"
 - scenario: lost-manifest
@@ -90,7 +90,7 @@
   rule: R8.2
   about: the unsafe override restarts the only voter
   changes: &never-grows-back
-  - function: pkg/decide/gate.question.growsBack
+  - function: pkg/decide/gate.question.isGrowingBack
     begin: return false
   breaks: restored-process
 - scenario: restore-with-moved-manifests
@@ -130,7 +130,7 @@
       }
   - function: pkg/decide/gate.question.staysUp
     begin: return true
-  - function: pkg/decide/gate.question.linked
+  - function: pkg/decide/gate.question.checkPeerLinks
     begin: return reason.Finding{}
   breaks: "did not hold all the time"
 - scenario: rotate-signer
@@ -155,7 +155,7 @@
   rule: R5.1
   about: a learner is added, whoever else is joining
   changes:
-  - function: pkg/decide/membership.draft.membersBearAdd
+  - function: pkg/decide/membership.draft.checkMembersForAdd
     begin: &nobody "p = &draft{View: &facts.View{}}"
   # etcd itself refuses the second learner until the first has started.
   breaks: which has no vote yet
@@ -163,17 +163,17 @@
   rule: R6.1
   about: a dead member waits for its replacement, which cannot join beside it
   changes: &dead-waits
-  - function: pkg/decide/membership.draft.mustBeDeadLongEnough
+  - function: pkg/decide/membership.draft.checkDeadLongEnough
     begin: |
       if p.HealthyVoters < p.Desired.Replicas {
-        return about(m, reason.WaitingToConfirmMemberIsDead)
+        return aboutMember(m, reason.WaitingToConfirmMemberIsDead)
       }
   breaks: is gone [L1]
 - scenario: learner-host-dies
   rule: R6.5
   about: the learner of a deleting Machine stays
   changes:
-  - function: pkg/decide/membership.draft.removeIf
+  - function: pkg/decide/membership.draft.considerRemoval
     begin: |
       if m.Learner {
         return
@@ -322,7 +322,7 @@
   rule: R5.2
   about: a learner is promoted that does not answer
   changes:
-  - function: pkg/decide/membership.learnerMayVote
+  - function: pkg/decide/membership.checkLearnerHealthy
     begin: return reason.Finding{}
   - &any-index
     function: pkg/decide/membership.draft.learnerCaughtUp
@@ -386,14 +386,14 @@
   changes:
   - function: pkg/operator/pass.Operator.Confirm
     begin: return p, nil
-  - function: pkg/operator/pass.Calls.recorded
+  - function: pkg/operator/pass.Calls.sendRecorded
     begin: return send(ctx)
   - function: pkg/observe/live.cached.read
     begin: |
       c.mu.Lock()
       c.failure = nil
       c.mu.Unlock()
-  - function: pkg/decide/gate.question.noInstallInFlight
+  - function: pkg/decide/gate.question.checkNoInstall
     begin: return reason.Finding{}
   breaks: nobody is removed while the operator cannot see the API server
 - scenario: ipv6
@@ -407,7 +407,7 @@
   rule: R5.2
   about: a learner is promoted beside a voter that does not answer
   changes:
-  - function: pkg/decide/membership.draft.votersBearPromotion
+  - function: pkg/decide/membership.draft.checkAllVotersHealthy
     begin: *nobody
   - *any-index
   breaks: "did not hold all the time"
@@ -457,9 +457,9 @@
   rule: R6.2
   about: a voter is removed while one that remains does not answer
   changes:
-  - function: pkg/decide/gate.question.waitsFor
+  - function: pkg/decide/gate.question.checkOtherVoters
     begin: return reason.Finding{}
-  - function: pkg/decide/gate.question.linked
+  - function: pkg/decide/gate.question.checkPeerLinks
     begin: return reason.Finding{}
   breaks: "did not hold all the time"
 - scenario: slow-member
@@ -499,8 +499,8 @@
   rule: R6.1
   about: a Node that is gone does not show that its host is
   changes:
-  - function: pkg/decide/membership.draft.mustBeDeadLongEnough
-    begin: return lasts(m, m.UnhealthyFor, deadAfterRestart, reason.WaitingToConfirmMemberIsDead)
+  - function: pkg/decide/membership.draft.checkDeadLongEnough
+    begin: return checkDuration(m, m.UnhealthyFor, deadVoterTimeout, reason.WaitingToConfirmMemberIsDead)
   breaks: is gone [L1]
 - scenario: two-operators
   rule: R10.4
@@ -553,8 +553,8 @@
   rule: R17.4
   about: a member whose data are damaged is removed as early as one that has none
   changes:
-  - function: pkg/decide/membership.mustBeBrokenLongEnough
-    begin: return lasts(m, m.UnhealthyFor, mendLostAfter, reason.WaitingToMendMember)
+  - function: pkg/decide/membership.checkRepairDue
+    begin: return checkDuration(m, m.UnhealthyFor, lostDataTimeout, reason.WaitingToMendMember)
   breaks: "did not hold all the time: len(members) == 3"
 - scenario: install
   rule: R15.2
@@ -660,8 +660,8 @@
   rule: R8.2
   about: the only voter is never restarted, since no other one is left
   changes:
-  - function: pkg/decide/gate.question.judgeRestart
-    begin: if q.Single() { return false, q.restartOfServingVoter() }
+  - function: pkg/decide/gate.question.isRestartSafe
+    begin: if q.Single() { return false, q.checkServingRestart() }
   breaks: wait until member("master-0").voter
 - scenario: upgrade
   rule: R15.7
@@ -873,7 +873,7 @@
   rule: R21.1
   about: voters count for a quorum whether or not they reach each other
   changes:
-  - function: pkg/decide/gate.question.linked
+  - function: pkg/decide/gate.question.checkPeerLinks
     begin: return reason.Finding{}
   breaks: wait until budget.disruptionsAllowed == 0
 - scenario: new-host-reaches-only-the-leader
@@ -887,7 +887,7 @@
   rule: R5.5
   about: a voter is restarted for a new address at once
   changes:
-  - function: pkg/decide/gate.question.restart
+  - function: pkg/decide/gate.question.mayRestart
     begin: if q.purpose == NewAddress { return true, q.aboutNode(reason.OthersKeepQuorum) }
   breaks: the voter was not restarted
 - scenario: short-fault-under-hold
@@ -1059,7 +1059,7 @@
   rule: R5.2
   about: a learner is promoted before its Machine has the hook
   changes:
-  - function: pkg/decide/membership.machineHolds
+  - function: pkg/decide/membership.checkMachineHooked
     begin: |
       if machine != nil {
         machine = new(*machine)
@@ -1070,9 +1070,9 @@
   rule: R5.2
   about: a learner is promoted before it has a guard
   changes:
-  - function: pkg/decide/membership.draft.learnerNodeStays
+  - function: pkg/decide/membership.draft.checkLearnerNode
     begin: |
       if m.NodePresent() && !p.Guarded(m.NodeName) {
-        return nodeStays(m.Node)
+        return checkNodeSchedulable(m.Node)
       }
   breaks: nobody is promoted without a guard

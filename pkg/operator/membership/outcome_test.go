@@ -35,15 +35,15 @@ func TestDoubt(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			ended := factstest.Epoch
-			d := doubt{settled: true}
-			d.raise(ended)
+			d := unknownOutcome{settled: true}
+			d.begin(ended)
 			for _, l := range test.lists {
 				world := factstest.New()
 				if l.another {
 					world = factstest.New(factstest.Learner(factstest.D))
 				}
 				world.ObservedAt, world.MemberList = ended.Add(l.began), l.known
-				d.see(&world, ended.Add(l.inHand))
+				d.observeList(&world, ended.Add(l.inHand))
 			}
 			if d.settled != test.settled {
 				t.Errorf("settled is %t, want %t", d.settled, test.settled)

@@ -1,0 +1,2 @@
+// Package names has the names and the form of IDs that the operator, its commands and the hosts share.
+package names
