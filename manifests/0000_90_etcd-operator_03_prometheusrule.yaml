@@ -74,10 +74,11 @@ spec:
       labels: {severity: warning, namespace: openshift-etcd}
       annotations:
         summary: >-
-          etcd on node {{ $labels.node }} cannot connect to port 2380 of node {{ $labels.peer }}:
+          etcd on node {{ $labels.node }} cannot reliably reach port 2380 of node {{ $labels.peer }}:
           {{ with query (printf "openshift_etcd_operator_peer_link_broken{member=%q,peer=%q}" $labels.node $labels.peer) }}{{ (first .).Labels.error }}{{ end }}.
         description: >-
-          Allow TCP port 2380 between the two nodes, in both directions. Until then, do not restart another control-plane node: etcd may
+          Run `oc etcd explain` for the remedy. TCP port 2380 must work between the two nodes, in both directions.
+          Until then, do not restart another control-plane node: etcd may
           need it for quorum. Run oc etcd explain to see which.
         runbook: docs/alerts.md#etcdpeerlinkbroken
     - alert: etcdHighNumberOfLeaderChanges

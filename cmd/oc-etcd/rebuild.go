@@ -43,7 +43,7 @@ Without connection flags, --finish uses the kubeconfig in DIRECTORY.`,
 		},
 	}
 	c.Flags().IPSliceVar(&addresses, "address", nil, "IP address of the first new host; with two families, that of the cluster's first one comes first")
-	c.Flags().StringVar(&node, "finish", "", "name of the first new host, once rebuild.sh has run there")
+	c.Flags().StringVar(&node, "finish", "", "name of the first new host, once etcd is restored there")
 	c.Flags().StringVar(&keysFrom, "keys-from", "", "a master's `BACKUP` with the encryption keys and static pods that an arbiter's backup lacks")
 	c.Flags().BoolVar(&drill, "drill", false, "keep the rebuilt cluster from uploading to the bucket")
 	c.MarkFlagsMutuallyExclusive("drill", "finish")

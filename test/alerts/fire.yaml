@@ -341,9 +341,10 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: openshift-etcd, node: b, peer: c}
       exp_annotations:
-        summary: 'etcd on node b cannot connect to port 2380 of node c: no route to host.'
+        summary: 'etcd on node b cannot reliably reach port 2380 of node c: no route to host.'
         description: >-
-          Allow TCP port 2380 between the two nodes, in both directions. Until then, do not restart another control-plane node: etcd may
+          Run `oc etcd explain` for the remedy. TCP port 2380 must work between the two nodes, in both directions.
+          Until then, do not restart another control-plane node: etcd may
           need it for quorum. Run oc etcd explain to see which.
         runbook: docs/alerts.md#etcdpeerlinkbroken
 
