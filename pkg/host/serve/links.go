@@ -71,6 +71,9 @@ func (l Links) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), peerTimeout)
 	defer cancel()
+	if l.measured != nil {
+		l.measured.NoteMembers(peers)
+	}
 	texts, weaknesses := make([]string, len(peers)), make([]facts.Weakness, len(peers))
 	var all sync.WaitGroup
 	for i, peer := range peers {

@@ -3,6 +3,8 @@ package carry
 import (
 	"context"
 	"log/slog"
+	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -67,6 +69,18 @@ func (l *Links) Weakness(ctx context.Context, address string, answers bool) fact
 		return read()
 	}
 	return await(ctx, read)
+}
+
+// NoteMembers forgets the refused connections of all other hosts. A host that waits to be added refuses them too, and
+// that must not count against the first restart of its new member.
+func (l *Links) NoteMembers(hosts []string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for address, watched := range l.links {
+		if host, _, _ := net.SplitHostPort(address); !slices.Contains(hosts, host) {
+			watched.refusedSince, watched.refused = time.Time{}, time.Time{}
+		}
+	}
 }
 
 func (l *Links) watch(address string) *link {

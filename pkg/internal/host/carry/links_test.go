@@ -160,6 +160,22 @@ func TestAMemberThatJoinsAgainAtItsAddressDoesNotSitOutTheWindow(t *testing.T) {
 	}
 }
 
+func TestRefusalsFromBeforeAHostJoinedDoNotCountAgainstItsRestart(t *testing.T) {
+	for member, want := range map[string]facts.Weakness{"a": facts.WeakRecovering, "another": ""} {
+		watched, now := &link{}, time.Now()
+		links := &Links{links: map[string]*link{"a:2380": watched}}
+		for second := range 50 {
+			now = now.Add(time.Second)
+			if watched.take([]Sample{good, refused}[second/10%2], now, 0); second == 17 {
+				links.NoteMembers([]string{member})
+			}
+		}
+		if got := watched.weakness(now); got != want {
+			t.Errorf("with member %s during the first refusals: got %q, want %q", member, got, want)
+		}
+	}
+}
+
 func TestOnlyPeersThatAreNoLongerAskedAboutAreForgotten(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
