@@ -90,7 +90,6 @@ type page struct {
 	// The following count what the tables leave out.
 	DecisionsLeftOut, RestLeftOut, RepeatedLeftOut int
 	Replay                                         string
-	Legend                                         []legend
 }
 
 type claimRow struct {
@@ -104,12 +103,6 @@ type timeLink struct{ Text, Link string }
 type decisionRow struct {
 	Decision
 	Does string
-}
-
-// legend explains a style of the picture; Y and H are of the swatch.
-type legend struct {
-	Class, Text string
-	Y, H        px
 }
 
 var results = map[oracle.Result][2]string{
@@ -137,7 +130,7 @@ func (p page) Long() bool { return len(p.Steps)+len(p.Decisions) > mostRowsOnPap
 func (p page) HoldCount() int { return len(p.All) - len(p.Bad) }
 
 func newPage(r Report) page {
-	p := page{Report: r, Strips: strips(&r), Legend: legends(), Replay: replay(r)}
+	p := page{Report: r, Strips: strips(r), Replay: replay(r)}
 	for _, c := range r.Verdict.Claims {
 		row := claimRow{Claim: c, Class: results[c.Result][0], Mark: results[c.Result][1]}
 		for _, at := range c.At {
@@ -152,7 +145,6 @@ func newPage(r Report) page {
 	slices.SortStableFunc(p.Bad, func(a, b claimRow) int { return severity(b.Result) - severity(a.Result) })
 	p.Known = known(r)
 	p.decisions()
-	p.unlink()
 	return p
 }
 
@@ -181,21 +173,6 @@ func (p *page) decisions() {
 	shown, p.DecisionsLeftOut = thinned(shown, func(d Decision) bool { return d.Kind == Act })
 	for _, d := range shown {
 		p.Decisions = append(p.Decisions, decisionRow{Decision: d, Does: does(d)})
-	}
-}
-
-// unlink takes away links to decisions that no row is about.
-func (p *page) unlink() {
-	there := map[string]bool{}
-	for _, d := range p.Decisions {
-		there[decisionLink(d.Number)] = true
-	}
-	for _, s := range p.Strips {
-		for i := range s.Shapes {
-			if link := &s.Shapes[i].Link; strings.HasPrefix(*link, "d") && !there[*link] {
-				*link = ""
-			}
-		}
 	}
 }
 
@@ -238,6 +215,27 @@ func (p page) stripAt(at Seconds) string {
 		}
 	}
 	return "t0"
+}
+
+// actWords say what an action does; %s is what it is about.
+var actWords = map[string]string{
+	"AddLearner": "add %s as learner", "PromoteLearner": "promote %s", "RemoveMember": "remove %s",
+	"hook AddHook": "hook onto %s", "hook RepairHook": "repair hook of %s", "hook RemoveHook": "hook off %s",
+	"budget Set": "set budget", "guard Create": "guard on %s", "guard Delete": "no guard on %s", "rollout Install": "install on %s",
+}
+
+func actText(d Decision) string {
+	words := actWords[d.Action]
+	if words == "" {
+		words = actWords[d.Core+" "+d.Action]
+	}
+	switch {
+	case words == "":
+		return strings.TrimSpace(d.Action + " " + d.Object)
+	case strings.Contains(words, "%s"):
+		return fmt.Sprintf(words, d.Object)
+	}
+	return words
 }
 
 // does says what a decision does or does not do.
@@ -326,16 +324,4 @@ func count(n int, what, more string) string {
 		more = ""
 	}
 	return fmt.Sprintf("%d %s%s", n, what, more)
-}
-
-func legends() []legend {
-	return []legend{
-		{"leader", "member leads", 0, 18}, {"voter", "member votes", 3, 12}, {"learner", "learner", 4, 10}, {"unstarted", "added, not started", 5, 8},
-		{"unhealthy", "does not answer", 0, 18}, {"machine-running", "Machine is Running", 3, 12}, {"machine-coming", "Machine on its way", 3, 12},
-		{"machine-deleting", "Machine is deleting", 3, 12}, {"machine-failed", "Machine has Failed", 3, 12}, {"hook", "Machine has the hook", 7, 4}, {"node-ready", "Node is Ready", 8, 3},
-		{"node-bad", "Node is not Ready", 3, 12}, {"node-cordoned", "Node is cordoned", 3, 12}, {"guard-ready", "guard is Ready", 6, 5}, {"guard-waits", "guard is not Ready", 5, 7},
-		{"guard-leaves", "guard is being deleted", 4, 9}, {"down", "host is kept from working", 0, 18}, {"budget-open", "budget lets a pod go", 2, 14}, {"budget-closed", "budget lets none go", 2, 14},
-		{"acts", "operator changes something", 3, 12}, {"waits", "operator waits or refuses", 3, 12}, {"rests", "operator is content", 4, 10},
-		{"gap", "no write acknowledged", 0, 18}, {"unseen", "not seen", 6, 6},
-	}
 }

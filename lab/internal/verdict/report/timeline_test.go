@@ -14,10 +14,10 @@ func TestTheSummaryShowsEachMemberAtItsTime(t *testing.T) {
 	all := elements(t, Summary(r))
 	for _, h := range r.Hosts {
 		for _, span := range lane(t, r, h.Name, MemberLane).Spans {
-			want := summaryLeft + float64(max(span.From-1, 0)/(r.Length-1))*summaryPlot
+			want := labelWidth + float64(max(span.From-1, 0)/(r.Length-1))*summaryPlot
 			if span.State != Unseen && span.To > 1 && !slices.ContainsFunc(all, func(e element) bool {
 				x, _ := strconv.ParseFloat(e.attributes["x"], 64)
-				return e.name == "rect" && e.attributes["class"] == summaryClasses[span.State] && math.Abs(x-want) < 0.1
+				return e.name == "rect" && e.attributes["class"] == stateClasses[MemberLane][span.State] && math.Abs(x-want) < 0.1
 			}) {
 				t.Errorf("%s is not shown as %s from %s", h.Name, span.State, span.From)
 			}
@@ -31,7 +31,7 @@ func TestTheSummaryOfAnyRunIsSmallAndWellFormed(t *testing.T) {
 	} {
 		picture := Summary(r)
 		for _, e := range elements(t, picture) {
-			if !slices.Contains([]string{"svg", "style", "rect", "line", "text"}, e.name) {
+			if !slices.Contains([]string{"svg", "style", "rect", "line", "text", "title"}, e.name) {
 				t.Errorf("%s: there is an element %s", name, e.name)
 			}
 		}
