@@ -163,11 +163,11 @@ func (s *Status) onlyMessagesChange(conditions map[string]operatorv1.OperatorCon
 
 // writeConditions replaces the list of conditions in the version that it has read, so that it undoes nobody's change.
 func (s *Status) writeConditions(ctx context.Context, conditions map[string]operatorv1.OperatorCondition) (wrote bool, err error) {
-	ctx, cancel := context.WithTimeout(ctx, statusTimeout)
-	defer cancel()
 	// Wait for the rate limit before reading, or the writes during that wait would cause a conflict.
 	err = s.withinLimit(ctx, func() error {
-		spec, status, version, err := s.GetOperatorStateWithQuorum(ctx)
+		reading, cancel := context.WithTimeout(ctx, statusTimeout)
+		defer cancel()
+		spec, status, version, err := s.GetOperatorStateWithQuorum(reading)
 		if err != nil {
 			return fmt.Errorf("read the etcd resource: %w", err)
 		}
@@ -189,8 +189,11 @@ func (s *Status) writeConditions(ctx context.Context, conditions map[string]oper
 		if err != nil {
 			return err
 		}
+		// With one timeout for both, a slow API server would never get to the end of the write.
+		writing, cancel := context.WithTimeout(ctx, statusTimeout)
+		defer cancel()
 		wrote = true
-		return s.patch(ctx, patch)
+		return s.patch(writing, patch)
 	})
 	return wrote, err
 }

@@ -141,3 +141,28 @@ func TestAllWritersOfTheStatusShareOneLimit(t *testing.T) {
 		}
 	})
 }
+
+type slowResource struct{ *passtest.EtcdResource }
+
+func (r slowResource) GetOperatorStateWithQuorum(ctx context.Context) (*operatorv1.OperatorSpec, *operatorv1.OperatorStatus, string, error) {
+	<-time.After(7 * time.Second)
+	return r.EtcdResource.GetOperatorStateWithQuorum(ctx)
+}
+
+// R9.2
+func TestASlowReadLeavesTheWriteItsTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		result := make(chan error, 1)
+		status := pass.NewStatus(slowResource{passtest.NewEtcdResource(operatorv1.Managed)}, nil, func(ctx context.Context, _ []byte) error {
+			<-time.After(7 * time.Second)
+			result <- ctx.Err()
+			return nil
+		})
+		go status.Run(t.Context())
+		_ = status.ApplyOperatorStatus(t.Context(), "", applyoperatorv1.OperatorStatus().WithConditions(
+			applyoperatorv1.OperatorCondition().WithType("X").WithStatus("True")))
+		if err := <-result; err != nil {
+			t.Error(err)
+		}
+	})
+}
