@@ -3,8 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"regexp"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,6 +12,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/objects"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 func historyCommand(connection *command.Connection) *cobra.Command {
@@ -31,7 +30,7 @@ oc etcd recover --revision.`,
   oc etcd history --from s3://etcd-backups --settings offsite --identity key.txt -n shop secret/login`,
 		Args: func(c *cobra.Command, arguments []string) (err error) {
 			if h.Targets, err = objects.ParseTargets(arguments); err == nil && (len(h.Targets) != 1 || h.Targets[0].Name == "") {
-				err = errors.New("name one object, as TYPE/NAME")
+				err = errors.New("name one object, as TYPE/NAME; `oc etcd deleted --all` has the names of those that are gone")
 			}
 			return errors.Join(err, checkFrom(c, from))
 		},
@@ -71,8 +70,6 @@ func checkFrom(c *cobra.Command, from string) error {
 // sourceFlags choose the cluster or the files. Those whose values are credentials are not among them.
 var sourceFlags = []string{"from", "settings", "identity", "skip-signature", "encryption-config", "kubeconfig", "context", "cluster", "user", "server", "as"}
 
-var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
-
 // withJournal opens a journal for the time of a call.
 func withJournal(ctx context.Context, c *cobra.Command, from string, options backupfile.Options, use func(objects.Journal) error) error {
 	past, err := backupfile.OpenPast(ctx, from, options)
@@ -82,14 +79,9 @@ func withJournal(ctx context.Context, c *cobra.Command, from string, options bac
 	defer past.Close()
 	j := objects.Journal{Past: past, Log: options.Progress}
 	for _, name := range sourceFlags {
-		if !c.Flags().Changed(name) {
-			continue
+		if c.Flags().Changed(name) {
+			j.Flags += " --" + name + "=" + reason.ShellWord(c.Flags().Lookup(name).Value.String())
 		}
-		value := c.Flags().Lookup(name).Value.String()
-		if !plainWord.MatchString(value) {
-			value = "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
-		}
-		j.Flags += " --" + name + "=" + value
 	}
 	return use(j)
 }

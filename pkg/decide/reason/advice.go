@@ -79,8 +79,8 @@ var toClusterAPI = strings.NewReplacer(
 	"machines.machine.openshift.io {other} -n openshift-machine-api", "machines.cluster.x-k8s.io {other} -n openshift-cluster-api",
 )
 
-// shellWord quotes a name for a command that is meant to be pasted. Names in a must-gather can be anything.
-func shellWord(name string) string {
+// ShellWord quotes a name for a command that is meant to be pasted. Names in a must-gather can be anything.
+func ShellWord(name string) string {
 	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:"
 	if strings.Trim(name, plain) == "" {
 		return name

@@ -69,7 +69,7 @@ func (f Finding) Fill(template string) string {
 	for i, part := range parts {
 		subject, other := f.Subject, f.Other
 		if i%2 == 1 {
-			subject, other = shellWord(subject), shellWord(other)
+			subject, other = ShellWord(subject), ShellWord(other)
 		}
 		parts[i] = strings.NewReplacer(
 			"{subject}", subject, "{other}", other, "{have}", strconv.Itoa(f.Have), "{need}", strconv.Itoa(f.Need),

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
@@ -111,22 +112,12 @@ func (r *restoring) printCommand() {
 	}
 	words := []string{"sudo", "/usr/local/bin/" + script}
 	for _, name := range without(slices.Sorted(maps.Keys(r.Flags)), omitted) {
-		words = append(words, "--"+name+"="+quote(r.Flags[name]))
+		words = append(words, "--"+name+"="+reason.ShellWord(r.Flags[name]))
 	}
 	for _, argument := range arguments {
-		words = append(words, quote(argument))
+		words = append(words, reason.ShellWord(argument))
 	}
 	fmt.Fprintf(r.Out, "To restore exactly this data, run:\n  %s\n", strings.Join(words, " "))
-}
-
-var plainWord = regexp.MustCompile(`^[\w/.,:@=+-]+$`)
-
-// quote makes one word of a shell command.
-func quote(word string) string {
-	if plainWord.MatchString(word) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
 func roundUp(d time.Duration) time.Duration { return d.Truncate(time.Second) + time.Second }

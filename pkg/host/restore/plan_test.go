@@ -8,6 +8,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
@@ -67,7 +68,7 @@ func TestThePlanOfAnUndoIsAboutItsArchive(t *testing.T) {
 			t.Fatal("an archive without a database was copied")
 		}
 		r.printCommand()
-		if _, at := r.dataTime(); at.IsZero() || !strings.HasSuffix(said.String(), "undo-restore.sh "+quote(archive)+"\n") {
+		if _, at := r.dataTime(); at.IsZero() || !strings.HasSuffix(said.String(), "undo-restore.sh "+reason.ShellWord(archive)+"\n") {
 			t.Errorf("%s is of %s: %s", name, at, &said)
 		}
 	}

@@ -74,7 +74,7 @@ func (r *restoring) addSource(ctx context.Context, name string, reach backupfile
 	for _, rival := range reach.Rivals {
 		r.sources = append(r.sources, decide.Source{
 			Name: "cluster " + rival.Cluster + " in " + name, Revision: rival.Revision, Time: rival.Time,
-			Command: "`cluster-restore.sh --at latest " + quote(rival.Location) + "`, unless that is a drill's data",
+			Command: "`cluster-restore.sh --at latest " + reason.ShellWord(rival.Location) + "`, unless that is a drill's data",
 		})
 	}
 	if r.highest = max(r.highest, reach.Highest); reach.Revision == 0 {
@@ -82,7 +82,7 @@ func (r *restoring) addSource(ctx context.Context, name string, reach backupfile
 	}
 	s := decide.Source{
 		Name: name, Location: reach.Location, Revision: reach.Revision, Time: reach.Time,
-		Command: "`cluster-restore.sh --at latest " + quote(reach.Location) + "`",
+		Command: "`cluster-restore.sh --at latest " + reason.ShellWord(reach.Location) + "`",
 	}
 	if known := r.lineage(ctx); reach.Location != r.hourlyBackups() && len(known) > 0 && !slices.Contains(known, reach.Cluster) {
 		s.Location = ""
