@@ -16,9 +16,13 @@ import (
 // The older the backups, the wider apart they are. With room for ten they reach back five days, with room for all eleven. Up to
 // two more stay for the journal, in its room.
 func Prune(now time.Time, backups []Backup, made string, disk Disk, database int64) (gone []string, tight reason.Finding) {
-	before := Situation{Now: now, Backups: backups, Disk: disk, Database: database}
-	used := bytesOf(backups)
-	kept := slices.Clone(backups)
+	return Situation{Now: now, Backups: backups, Disk: disk, Database: database}.Prune(made)
+}
+
+// Prune is the function Prune for a host that knows its place among the members, with whom it may take turns.
+func (s Situation) Prune(made string) (gone []string, tight reason.Finding) {
+	now, disk, used := s.Now, s.Disk, bytesOf(s.Backups)
+	kept := slices.Clone(s.Backups)
 	slices.SortFunc(kept, func(a, b Backup) int { return b.Time.Compare(a.Time) })
 	drop := func(i int) {
 		gone = append(gone, kept[i].Name)
@@ -26,7 +30,7 @@ func Prune(now time.Time, backups []Backup, made string, disk Disk, database int
 		kept = slices.Delete(kept, i, i+1)
 	}
 	// One size more than the next backup needs, so that it finds room if others have written meanwhile.
-	need := Situation{Disk: disk, Database: database}.Needs(2)
+	need := s.Needs(2)
 	for len(kept) > 1 && (used > disk.Bytes/Share || disk.Free < need || len(kept) > Most) {
 		drop(leastMissed(kept, made))
 	}
@@ -41,7 +45,7 @@ func Prune(now time.Time, backups []Backup, made string, disk Disk, database int
 	if used > disk.Bytes/Share {
 		tight = reason.Finding{Reason: reason.BackupExceedsShare, Subject: made, Have: mebibytes(used), Need: mebibytes(disk.Bytes / Share)}
 	}
-	return before.keepJournalBases(kept, gone, made), tight
+	return s.keepJournalBases(kept, gone, made), tight
 }
 
 // Retain returns the names of a schedule's backups to delete after a new one was made. It picks the oldest until both limits, most

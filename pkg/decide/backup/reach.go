@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"time"
@@ -11,23 +12,27 @@ import (
 
 // A replay begins with a backup, its base. To reach back N hours at all times, a host keeps two bases: the newest that is
 // N hours old, and the next one, which takes over when it is that old itself. So the journal has up to 2N-1 hours.
+//
+// Where that does not fit, three hosts take turns. Each keeps one base, and moves it up every 3N/2 hours. Then one of them
+// always reaches back N hours.
 const (
-	journalBases = 2
 	// targetHours is the reach below which a host warns.
 	targetHours = 6
 	keptHours   = int64(JournalKept / time.Hour)
+	// spareMinutes of journal are needed, since it is deleted in whole segments and grows while a backup is taken.
+	spareMinutes = 10
 )
 
 // JournalReach returns JournalShort, with the disk size that would cure it, if the journal cannot always reach back six
 // hours at its present rate; otherwise the zero Finding.
 func JournalReach(s Situation) reason.Finding {
 	const gib, step = 1 << 30, 10 << 30
-	hours := s.reachHours()
+	hours, _ := s.reach()
 	if hours >= targetHours {
 		return reason.Finding{}
 	}
 	// A larger disk also keeps the proved backup and the one from before an upgrade.
-	for s.reachBeside(3) < targetHours {
+	for cured := hours; cured < targetHours; cured, _ = s.reachBeside(3) {
 		more := step - s.Disk.Bytes%step
 		s.Disk.Bytes, s.Disk.Free = s.Disk.Bytes+more, s.Disk.Free+more
 	}
@@ -45,28 +50,37 @@ func (s Situation) fitting() (size, count int64) {
 	return size, min(max(min(s.Disk.Bytes/Share, s.jointRoom())/size, 1), Most)
 }
 
-// reachHours returns how far back the journal can reach at all times, once the backups have filled their share.
-func (s Situation) reachHours() int64 {
+// reach returns how far back the journal can reach at all times, once the backups have filled their share, and whether
+// the hosts must take turns for that.
+func (s Situation) reach() (hours int64, inTurns bool) {
 	beforeUpgrade := BeforeUpgrade(s.Backups).Name
 	return s.reachBeside(1 + facts.Count(s.Backups, func(b Backup) bool { return b.Proved || b.Name == beforeUpgrade }))
 }
 
-// reachBeside is reachHours with so many backups that do not give way to a base, such as the newest.
-func (s Situation) reachBeside(special int) int64 {
+// reachBeside is reach with so many backups that do not give way to a base, such as the newest.
+func (s Situation) reachBeside(special int) (hours int64, inTurns bool) {
 	var rate int64
 	for _, b := range s.Backups {
 		rate = max(rate, b.JournalRate)
 	}
 	if rate == 0 {
-		return keptHours
+		return keptHours, false
 	}
 	size, fit := s.fitting()
-	count := min(fit+journalBases, Most)
-	if fit < Enough {
-		count = max(fit, min(fit, int64(special))+journalBases)
+	hoursBeside := func(bases int64) int64 {
+		count := min(fit+bases, Most)
+		if fit < Enough {
+			count = max(fit, min(fit, int64(special))+bases)
+		}
+		return max(s.jointRoom()-count*size-rate*spareMinutes/60, 0) / rate
 	}
-	hours := max(s.jointRoom()-count*size, 0) / rate
-	return min((hours+1)/2, keptHours)
+	alone := min((hoursBeside(2)+1)/2, keptHours)
+	for _, promised := range []int64{keptHours, targetHours} {
+		if alone < promised && s.Members >= 3 && hoursBeside(1) > promised*3/2 {
+			return promised, true
+		}
+	}
+	return alone, false
 }
 
 // age is in whole hours. Backups are not made to the second, so it allows a few minutes.
@@ -74,15 +88,21 @@ func (s Situation) age(b Backup) int64 { return int64((s.Now.Sub(b.Time) + 5*tim
 
 // bases returns the backups of one cluster that the journal needs, the newer one first.
 func (s Situation) bases(made Backup) []Backup {
-	hours := s.reachHours()
-	if hours == 0 {
+	var turn time.Time
+	hours, inTurns := s.reach()
+	if inTurns {
+		// The first backup of a turn takes over when it is no longer the newest.
+		earlier := s
+		earlier.Now = s.Now.Add(-Every)
+		turn, hours = earlier.turn(time.Duration(hours)*time.Hour*3/2), math.MaxInt64
+	} else if hours == 0 {
 		// There may still be room for one base, which then stays as long as its journal fits.
 		hours = keptHours
 	}
 	var next, first Backup
 	for _, b := range s.Backups {
 		switch {
-		case !b.Journaled, b.Time.After(s.Now), b.Cluster != made.Cluster, b.LacksKeys && !made.LacksKeys:
+		case !b.Journaled, b.Time.Before(turn), b.Time.After(s.Now), b.Cluster != made.Cluster, b.LacksKeys && !made.LacksKeys:
 		case s.age(b) >= hours && b.Time.After(first.Time):
 			first = b
 		case s.age(b) < hours && (next.Name == "" || b.Time.Before(next.Time)):

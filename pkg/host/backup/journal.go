@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -50,8 +51,9 @@ type keeper struct {
 	Config
 	folder string
 	began  time.Time
-	// inDoubt reports whether the member is down, cut off or corrupt.
-	inDoubt func(context.Context) bool
+	// askMember is Config.ask, and voters is their number in its last answer.
+	askMember func(context.Context) source
+	voters    int
 	// newest is the last segment that was seen.
 	newest string
 	// shrinks: the last check has found less room than the journal takes.
@@ -69,7 +71,7 @@ func KeepJournal(ctx context.Context, c Config, folder string) {
 	client := etcdclient.New(etcdclient.Config{TLS: c.TLS})
 	defer client.Close()
 	k := &keeper{Config: c, folder: folder, began: c.Now()}
-	k.inDoubt = func(ctx context.Context) bool { return decide.Doubt(c.ask(ctx, client).Member).Reason != "" }
+	k.askMember = func(ctx context.Context) source { return c.ask(ctx, client) }
 	r := &recorder{Config: c, directory: filepath.Join(folder, journal.Directory)}
 	var running sync.WaitGroup
 	defer running.Wait()
@@ -148,7 +150,8 @@ func (k *keeper) upkeep(ctx context.Context) (bool, error) {
 	_, used := segmentFiles(k.folder)
 	room := decide.JournalRoom(s)
 	keep, restoring := room, room < used && k.isRestoring(k.folder)
-	if room < used && (!k.shrinks || restoring || files.Exists(filepath.Join(k.folder, trialFolder)) || k.inDoubt(ctx)) {
+	member := sync.OnceValue(func() source { return k.askMember(ctx) })
+	if room < used && (!k.shrinks || restoring || files.Exists(filepath.Join(k.folder, trialFolder)) || decide.Doubt(member().Member).Reason != "") {
 		keep = math.MaxInt64
 	}
 	k.shrinks = room < used
@@ -161,6 +164,11 @@ func (k *keeper) upkeep(ctx context.Context) (bool, error) {
 	finding := reason.Finding{Reason: reason.JournalCurrent}
 	if !records || s.Now.Sub(k.tight).Abs() < 2*decide.Every {
 		finding.Reason = reason.JournalWaitsForRoom
+	}
+	// What one host cannot reach, three may by taking turns.
+	if decide.JournalReach(s).Reason != "" {
+		k.voters = cmp.Or(member().voters, k.voters)
+		s.Members = k.voters
 	}
 	if short := decide.JournalReach(s); short.Reason != "" && finding.Reason == reason.JournalCurrent {
 		finding = short

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/internal/journal"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
 )
@@ -26,7 +27,7 @@ func newJournaled(t *testing.T) journaled {
 	h := newHost(t)
 	j := journaled{snapshottest.NewHost(t, h.folder, h.now), t, h, nil}
 	j.Cluster, h.Now = "c", func() time.Time { return j.Now }
-	j.keeper = &keeper{Config: h.Config, folder: h.folder, began: j.Now, inDoubt: func(context.Context) bool { return false }}
+	j.keeper = &keeper{Config: h.Config, folder: h.folder, began: j.Now, askMember: func(context.Context) source { return h.from }}
 	j.Record()
 	j.BackUp()
 	j.Pass(3)
@@ -120,13 +121,13 @@ func TestTheJournalReachesBackADayAndGivesWayToBackups(t *testing.T) {
 	_ = os.Chtimes(filepath.Join(j.Directory, journal.Directory, all[2].Name()), all[2].ModTime(), all[2].ModTime())
 	// Nothing goes at the first check, as after a restart, nor while the member is down.
 	for _, down := range []bool{false, true, true} {
-		j.keeper.inDoubt = func(context.Context) bool { return down }
+		j.host.from.Runs = facts.Known(!down)
 		j.upkeep(reason.JournalCurrent)
 		if later, _ := segmentFiles(j.Directory); len(later) != len(all) {
 			t.Fatalf("down: %v; %d of %d are left", down, len(later), len(all))
 		}
 	}
-	j.keeper.inDoubt = func(context.Context) bool { return false }
+	j.host.from.Runs = facts.True
 	j.upkeep(reason.JournalCurrent)
 	if later, _ := segmentFiles(j.Directory); len(later) != len(all)-3 {
 		t.Errorf("%d of %d are left within the share", len(later), len(all))
@@ -219,5 +220,25 @@ func TestAHostReportsItsReachAndWarnsIfThatCannotLast(t *testing.T) {
 	j.keeper.DiskBytes = 30 << 20
 	if got := j.upkeep(reason.JournalShort); !strings.Contains(got.Message, "only 3 of 6 hours; it needs a disk of 10 GiB") {
 		t.Error(got.Message)
+	}
+}
+
+// R16.8
+func TestAHostCountsOnTurnsOnlyAmongThreeVoters(t *testing.T) {
+	j := newJournaled(t)
+	noise := make([]byte, 1<<20)
+	_, _ = rand.Read(noise)
+	j.Put("a", string(noise))
+	j.Now = j.Now.Add(time.Hour)
+	j.Pass(1)
+	// Beside the backups, there is room for ten and a half hours.
+	j.keeper.DiskBytes = 5 * (24*j.backups()[0].bytes() + 21<<20/2)
+	// A member that does not answer has no voters, which changes nothing.
+	for _, step := range []struct {
+		voters int
+		want   reason.Reason
+	}{{1, reason.JournalShort}, {3, reason.JournalCurrent}, {0, reason.JournalCurrent}, {2, reason.JournalShort}} {
+		j.host.from.voters = step.voters
+		j.upkeep(step.want)
 	}
 }

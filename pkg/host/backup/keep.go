@@ -72,10 +72,7 @@ func Keep(ctx context.Context, c Config, folder string) {
 				pause = retryAfter
 			}
 		}
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
-		}
+		sleep(ctx, pause)
 	}
 }
 
@@ -137,9 +134,9 @@ func (c Config) backUpIfDue(ctx context.Context, from source, folder string) err
 		failed := reason.Finding{Reason: reason.BackupFailed, Other: err.Error()}
 		return errors.Join(err, c.updateStatus(ctx, folder, func(s *Status) { s.Outcome = say(failed, nil) }))
 	}
-	s.Disk.Free -= made.bytes()
+	s.Now, s.Disk.Free = c.Now(), s.Disk.Free-made.bytes()
 	s.Backups = append(s.Backups, list([]Backup{made}, "")...)
-	gone, tight := decide.Prune(c.Now(), s.Backups, made.Manifest.Name, s.Disk, from.database)
+	gone, tight := s.Prune(made.Manifest.Name)
 	err = drop(folder, gone)
 	var history Outcome
 	if short := cmp.Or(tight, decide.History(s, made.bytes())); short.Reason != "" {
