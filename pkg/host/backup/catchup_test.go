@@ -92,3 +92,32 @@ func TestARevisionThatCannotBeTakenBecomesAGap(t *testing.T) {
 		})
 	}
 }
+
+// applying is a member whose reads time out between two times.
+type applying struct {
+	*watched
+	from, to time.Time
+}
+
+func (a applying) Revision(ctx context.Context) (uint64, int64, error) {
+	if time.Now().After(a.from) && time.Now().Before(a.to) {
+		sleep(ctx, 5*time.Second)
+		return 0, 0, context.DeadlineExceeded
+	}
+	return a.watched.Revision(ctx)
+}
+
+// R16.8
+func TestTheWatchOutlastsALargeRevisionButNotAHungMember(t *testing.T) {
+	for busy, want := range map[time.Duration]error{30 * time.Second: io.EOF, time.Hour: context.DeadlineExceeded} {
+		synctest.Test(t, func(t *testing.T) {
+			r := &recorder{Config: Config{Log: io.Discard, Now: time.Now, Kubernetes: t.TempDir()}, directory: t.TempDir()}
+			member := applying{&watched{current: 5, size: func(int64) int { return 1 }}, time.Now().Add(time.Second), time.Now().Add(busy)}
+			ctx, cancel := context.WithTimeoutCause(t.Context(), 70*time.Second, io.EOF)
+			defer cancel()
+			if err := r.record(ctx, member); !errors.Is(err, want) {
+				t.Errorf("busy for %s: %v", busy, err)
+			}
+		})
+	}
+}

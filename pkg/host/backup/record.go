@@ -19,6 +19,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
+	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
@@ -55,6 +56,8 @@ type recorder struct {
 	earliest int64
 	// failures counts the attempts since the last tick that have failed although the member answered.
 	failures int
+	// answered is when the member last answered the read for a tick.
+	answered time.Time
 	// announced is the last compaction that was seen. unmarked is the one before, until its hash was asked for.
 	announced, unmarked int64
 
@@ -229,6 +232,12 @@ func (r *recorder) tick(ctx context.Context, member follower, changes <-chan eve
 	began := time.Now()
 	_, current, err := member.Revision(ctx)
 	took, at := time.Since(began), r.Now()
+	// etcd answers no read while it applies a large revision. The watch gets that cheaply, and a new one would not.
+	if err == nil {
+		r.answered = began
+	} else if errors.Is(err, context.DeadlineExceeded) && time.Since(r.answered) < decide.JournalLag {
+		return nil
+	}
 	for err == nil && (r.writer == nil || r.added.Number < current) {
 		if r.writer != nil && current-r.added.Number > 2*maxBehind {
 			return errors.New("etcd takes more writes than can be recorded")

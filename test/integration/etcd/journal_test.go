@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 
@@ -492,11 +493,14 @@ func TestAMassDeletionLeavesNoGap(t *testing.T) {
 		_, err := client.Txn(t.Context()).Then(puts...).Commit()
 		must(t, err)
 	}
-	deleted, err := client.Delete(t.Context(), "/kubernetes.io/events/", clientv3.WithPrefix())
-	must(t, err)
+	// On a busy machine, the request times out while etcd goes on applying it.
+	if _, err := client.Delete(t.Context(), "/kubernetes.io/events/", clientv3.WithPrefix()); !errors.Is(err, rpctypes.ErrTimeout) {
+		must(t, err)
+	}
 	c.put(t, h, 1, 2)
-	c.recorded(t, h, deleted.Header.Revision+1, time.Time{})
-	if stretches := journal.Stretches(h.segments()); len(stretches) != 1 {
-		t.Errorf("%+v", stretches)
+	left, revision := c.stateOf(t, client, 0)
+	c.recorded(t, h, revision, time.Time{})
+	if stretches := journal.Stretches(h.segments()); len(stretches) != 1 || len(left) != 2 {
+		t.Errorf("%d keys are left, and the journal has %+v", len(left), stretches)
 	}
 }
