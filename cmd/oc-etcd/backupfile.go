@@ -1,9 +1,11 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/signal"
 	"runtime/debug"
@@ -62,7 +64,8 @@ func readingJournal(c *cobra.Command, connection *command.Connection, run func(c
 		defer stop()
 		// Writing to a closed pipe then fails, and does not kill the process.
 		signal.Ignore(syscall.SIGPIPE)
-		// A second signal kills a command that is blocked. The first has removed its files.
+		c.SetOut(interruptible{ctx, c.OutOrStdout()})
+		// A second signal kills a command that is blocked all the same. The first has removed its files.
 		context.AfterFunc(ctx, stop)
 		if os.Getenv("GOMEMLIMIT") == "" {
 			defer debug.SetMemoryLimit(debug.SetMemoryLimit(memoryTarget))
@@ -77,4 +80,24 @@ func readingJournal(c *cobra.Command, connection *command.Connection, run func(c
 		return err
 	}
 	return c
+}
+
+// interruptible is a writer that a pager cannot block beyond a signal.
+type interruptible struct {
+	ctx context.Context
+	to  io.Writer
+}
+
+func (w interruptible) Write(p []byte) (int, error) {
+	written, own := make(chan error, 1), bytes.Clone(p)
+	go func() {
+		_, err := w.to.Write(own)
+		written <- err
+	}()
+	select {
+	case err := <-written:
+		return len(p), err
+	case <-w.ctx.Done():
+		return 0, w.ctx.Err()
+	}
 }

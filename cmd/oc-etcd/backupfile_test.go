@@ -17,7 +17,6 @@ import (
 	"syscall"
 	"testing"
 	"testing/fstest"
-	"time"
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
@@ -318,7 +317,7 @@ func TestRecoverTakesTheKeysOfABareSnapshotFromAFile(t *testing.T) {
 
 func TestTemporaryCopiesArePrivateAndDoNotOutliveAnInterruption(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "db.gz")
-	// More than a pipe holds, so that the command blocks.
+	// More than a pipe holds, so that the command blocks. One signal must stop it all the same.
 	check(t, os.WriteFile(path, packed(t, snapshotOf(t, strings.Repeat("a", 2<<20), "b"), withGzip), 0o600))
 	for _, signal := range []os.Signal{os.Interrupt, syscall.SIGTERM, nil} {
 		temporary := t.TempDir()
@@ -338,13 +337,9 @@ func TestTemporaryCopiesArePrivateAndDoNotOutliveAnInterruption(t *testing.T) {
 		}
 		if signal != nil {
 			check(t, plugin.Process.Signal(signal))
-			for deadline := time.Now().Add(time.Minute); len(left()) > 0; time.Sleep(10 * time.Millisecond) {
-				if time.Now().After(deadline) {
-					t.Fatalf("%v left %v behind", signal, left())
-				}
-			}
+		} else {
+			check(t, out.Close())
 		}
-		check(t, out.Close())
 		if err := plugin.Wait(); err == nil || len(left()) > 0 {
 			t.Errorf("after %v: %v, and %v is left", signal, err, left())
 		}

@@ -159,7 +159,7 @@ func TestVolumesAreJudgedAtTheJournalsEnd(t *testing.T) {
 	s.namespace("")
 	s.add("persistentvolumeclaims/shop/data", "PersistentVolumeClaim", "uid: u1", "spec: {volumeName: disk}, status: {phase: Bound}")
 	at := "recover --at " + volume("Delete", "data")
-	s.wants(at+" pv/disk", 0, "uid: u1", "Policy: Retain", "oc replace", "journal is not current")
+	s.wants(at+" pv/disk", 0, "uid: u1", "Policy: Retain", "oc replace", "may not be current")
 	s.wants(at+" -n shop pvc/data", 0, "volumeName: disk", "!EMPTY")
 	s.wants("recover pv/disk --from "+s.BackUp(), 0, "uid: u1", "Policy: Retain", "was Delete")
 	s.namespace(dying)
@@ -203,8 +203,6 @@ func TestSharedUserIDsAndPrivateKeysAreNamed(t *testing.T) {
 
 func TestWhatWasMadeAgainIsNotHarmed(t *testing.T) {
 	s := newShop(t)
-	s.Now = time.Now().Add(-time.Minute)
-	s.Record()
 	for _, uid := range []string{"old", "new"} {
 		s.add("namespaces/shop", "Namespace", "uid: "+uid+", annotations: {openshift.io/sa.scc.mcs: "+uid+"}", "")
 		s.add(widgets, "CustomResourceDefinition", "", widgetsSpec)
@@ -218,29 +216,122 @@ func TestWhatWasMadeAgainIsNotHarmed(t *testing.T) {
 	s.add("deployments/shop/web", "Deployment", terminating+", finalizers: [orphan]", "")
 	s.Pass(1)
 	s.wants("recover --revision 3 ns/shop", 0, "mcs: new")
-	s.wants("recover --at latest pv/disk", 0, "uid: u1", "Policy: Delete", "!WARNING")
+	s.wantsOfHost(0, "", "pv/disk", "uid: u1", "Policy: Delete", "!WARNING")
 	s.wants("recover --before-deletion crd/widgets.example.com", 0, "!oc replace")
 	s.wants("recover --before-deletion -n shop deploy/web", 0, "- orphan")
 	s.wants(s.commands("deleted")[0], 0, "tea: old", "first values.*prices in shop .a later one has --revision 10")
 }
 
+// The local clock decides nothing: it is months ahead of the host's, or agrees with it.
 func TestOnlyACurrentJournalIsTrustedWithOwnersAndReplacing(t *testing.T) {
-	for _, current := range []bool{false, true} {
+	for _, agrees := range []bool{false, true} {
 		s := newShop(t)
-		owners, advice := []string{"!ownerReferences:", "without their owners.*Widget/blue"}, []string{"oc edit", "!oc replace"}
-		if current {
-			s.Now = time.Now().Add(-time.Minute)
+		if agrees {
+			s.Now = time.Now().Add(-10 * time.Second)
 			s.Record()
-			owners, advice = []string{"ownerReferences:", "name: blue", "!WARNING"}, []string{"load them with `oc replace`"}
 		}
 		s.namespace("")
 		s.add("secrets/shop/login", "Secret", ownedBy("Widget", "blue"), "")
 		s.add("serviceaccounts/shop/default", "ServiceAccount", "", "imagePullSecrets: [{name: mine}]")
 		s.Pass(1)
-		s.wants("recover --at latest -n shop secret/login", 0, owners...)
-		s.wants("recover --at latest -n shop", 0, advice...)
+		s.wantsOfHost(time.Second, "shop", "secret/login", "ownerReferences:", "name: blue", "!WARNING")
+		s.wantsOfHost(time.Second, "shop", "", "load them with `oc replace`")
+		s.wantsOfHost(2*time.Minute, "shop", "secret/login", "!ownerReferences:", "without their owners.*Widget/blue")
+		s.wants("recover --at latest -n shop secret/login", 0, "!ownerReferences:", "without their owners.*Widget/blue")
+		s.wants("recover --at latest -n shop", 0, "oc edit", "!oc replace")
 		s.wants("recover -n shop --from "+s.BackUp(), 0, "oc edit", "!oc replace")
 	}
+}
+
+func TestASecretThatWasMadeAgainAndDeletedAgainLeadsToItsFirstValue(t *testing.T) {
+	for _, seconds := range []int{0, 20} {
+		s := newShop(t)
+		for _, password := range []string{"original", "regenerated"} {
+			s.add("secrets/shop/login", "Secret", ownedBy("Database", "db"), "data: {p: "+password+"}")
+			s.remove(seconds, "secrets/shop/login")
+		}
+		s.Pass(1)
+		s.wants("recover -n shop --before-deletion secret/login", 0, "p: regenerated", `WARNING.*more than once.*\(--revision 3\)`)
+		s.wants("recover -n shop --revision 3 secret/login", 0, "p: original")
+	}
+}
+
+func TestClusterScopedResourcesComeBackByTheirCRDOrType(t *testing.T) {
+	s := newShop(t)
+	s.add(widgets, "CustomResourceDefinition", "", widgetsSpec)
+	s.add("example.com/widgets/early", "Widget", "", "")
+	s.add("example.com/widgets/late", "Widget", "", "")
+	s.remove(70, "example.com/widgets/early")
+	s.wants("recover --before-deletion wd", 0, "name: early", "printed: 1")
+	s.add(widgets, "CustomResourceDefinition", terminating, widgetsSpec)
+	s.Pass(20)
+	s.remove(1, "example.com/widgets/late", widgets)
+	s.wants("recover --before-deletion crd/widgets.example.com", 0, "name: late", "printed: 2", "(?s)not printed.*/early")
+}
+
+func TestAllThatASlowScriptDeletedIsNamedAndComesBackInOneRange(t *testing.T) {
+	s := newShop(t)
+	s.namespace("")
+	for i := range 35 {
+		role := fmt.Sprint("roles/shop/r", i)
+		s.add(role, "Role", "", "")
+		s.remove(4, role)
+	}
+	s.wants("recover -n shop --before-deletion", 1, "roles/r34", `roles/r0\b`)
+	s.delete()
+	for _, target := range []string{"-n shop", "-n shop roles", "ns/shop"} {
+		_, out, log := runAmong(t, nil, strings.Fields("recover --before-deletion "+target+" --from "+s.Directory)...)
+		for i := range 35 {
+			if !hasInOrder(out+log, []string{fmt.Sprintf(`\br%d\b`, i)}) {
+				t.Errorf("%s: r%d is neither printed nor named", target, i)
+				break
+			}
+		}
+	}
+	s.wants("recover --deletion 5-74", 0, "kind: Namespace", "name: r0", "name: r34")
+}
+
+func TestAGeneratedNameNeedNotBeKnown(t *testing.T) {
+	s := newShop(t)
+	s.namespace("")
+	s.add("configmaps/shop/settings-7fk2m", "ConfigMap", "", "")
+	s.add("jobs/shop/report-2961", "Job", ownedBy("CronJob", "report"), "")
+	s.remove(1, "configmaps/shop/settings-7fk2m", "jobs/shop/report-2961")
+	s.wants("history -n shop cm/settings", 1, "settings-7fk2m")
+	s.wants("recover -n shop --before-deletion cm/settings", 1, "settings-7fk2m")
+	s.wants("recover -n shop --before-deletion cm/settings-7fk2m cm/typo", 1, "no deletion of cm/typo in")
+	s.wants("recover -n shop --before-deletion cm,secret", 0, "name: settings-7fk2m", "WARNING.*: secret")
+	s.wants("recover -n shop --before-deletion jobs", 0, "name: report-2961")
+}
+
+func TestAVolumeWhoseClaimIsTerminatingStaysRetained(t *testing.T) {
+	s := newShop(t)
+	s.add("persistentvolumeclaims/shop/data", "PersistentVolumeClaim", "uid: u1, "+terminating, "")
+	s.add("persistentvolumes/disk", "PersistentVolume", "", "spec: {persistentVolumeReclaimPolicy: Delete, claimRef: {namespace: shop, name: data, uid: u1}}")
+	s.Pass(1)
+	s.wantsOfHost(0, "", "pv/disk", "uid: u1", "Policy: Retain", "was Delete")
+}
+
+func TestAnUnreadableObjectIsNotTakenForAnAbsentOne(t *testing.T) {
+	s := newShop(t)
+	s.namespace("")
+	s.add("persistentvolumeclaims/shop/data", "PersistentVolumeClaim", "uid: u1", "")
+	s.add("persistentvolumes/disk", "PersistentVolume", "", "spec: {persistentVolumeReclaimPolicy: Delete, claimRef: {namespace: shop, name: data, uid: u1}}")
+	at := "recover --at " + s.prices("one")
+	s.Put(pricesKey, "k8s:enc:kms:v2:vault:x")
+	s.Put("/kubernetes.io/persistentvolumeclaims/shop/data", "k8s:enc:kms:v2:vault:x")
+	s.Pass(1)
+	s.wants(at+" -n shop cm/prices", 0, "tea: one", "WARNING: these exist, but cannot be read.*configmaps/prices")
+	s.wants(at+" pv/disk", 0, "uid: u1", "Policy: Retain")
+}
+
+func TestAResourceGetsAVersionThatItsCRDServesNow(t *testing.T) {
+	s := newShop(t)
+	s.add(widgets, "CustomResourceDefinition", "", widgetsSpec)
+	s.Put(awkwardWidget("blue", "1"))
+	s.add(widgets, "CustomResourceDefinition", "", "spec: {versions: [{name: v1}, {name: v2, served: true}]}")
+	s.Pass(1)
+	s.wants("recover -n shop --revision 4 widget/blue", 0, "apiVersion: a/v2")
 }
 
 func TestDeletionsWithoutAPauseFormBoundedGroups(t *testing.T) {

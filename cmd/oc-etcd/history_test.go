@@ -83,19 +83,23 @@ func (s shop) wants(arguments string, status int, texts ...string) {
 		words = append(words, "--from", s.Directory)
 	}
 	got, out, log := runAmong(s.t, nil, words...)
-	ok, rest := got == status, out+log
+	if got != status || !hasInOrder(out+log, texts) {
+		s.t.Errorf("%s: want status %d and %q, got %d\n%s%s", arguments, status, texts, got, out, log)
+	}
+}
+
+func hasInOrder(all string, texts []string) bool {
+	ok, rest := true, all
 	for _, text := range texts {
 		if absent, negated := strings.CutPrefix(text, "!"); negated {
-			ok = ok && !strings.Contains(out+log, absent)
+			ok = ok && !strings.Contains(all, absent)
 		} else if at := regexp.MustCompile(text).FindStringIndex(rest); at != nil {
 			rest = rest[at[1]:]
 		} else {
 			ok = false
 		}
 	}
-	if !ok {
-		s.t.Errorf("%s: want status %d and %q, got %d\n%s%s", arguments, status, texts, got, out, log)
-	}
+	return ok
 }
 
 func TestANamespaceThatNoBackupHasComesBack(t *testing.T) {
@@ -262,7 +266,7 @@ func TestHistoryHidesSecretsAndDecryptsWithALaterKey(t *testing.T) {
 func TestWrongUsageOfTheJournalIsRefused(t *testing.T) {
 	for _, arguments := range []string{
 		"recover -n shop --at 14:03", "recover -n shop --at=", "recover -n shop --at 1m --revision 5", "recover -n shop --at 1m --before-deletion",
-		"recover -n shop --revision 0", "recover -n shop --before-deletion --from=", "recover --before-deletion nodes",
+		"recover -n shop --revision 0", "recover -n shop --before-deletion --from=", "recover --before-deletion",
 		"recover --deletion 5", "recover --deletion 6-5", "recover --deletion 5-6 cm", "recover -n shop --at 1m --since 1h",
 		"deleted shop", "deleted --from=", "deleted --since 1m --until 1h",
 		"history", "history cm", "history cm/a cm/b", "history cm/a --from=", "history cm/a --since lunch",

@@ -21,20 +21,36 @@ import (
 	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
 )
 
-// scanningHosts answer as `etcd-member send-changes` does, and send no files. The answers of dying break off.
+// scanningHosts answer as `etcd-member send-changes` does. The answers of dying break off.
 type scanningHosts struct {
 	directories map[string]string
 	dying       string
 	sent        int
+	now         time.Time
+	// earlier: they run a release that can only send files.
+	earlier bool
+	// silence is the longest time for which one has sent nothing, and heard when it last sent something.
+	silence time.Duration
+	heard   time.Time
 }
 
-func (h *scanningHosts) CanScan() bool { return true }
+func (h *scanningHosts) Write(p []byte) (int, error) {
+	h.sent, h.silence, h.heard = h.sent+len(p), max(h.silence, time.Since(h.heard)), time.Now()
+	return len(p), nil
+}
 
-func (h *scanningHosts) Fetch(context.Context, string, []string, string) error {
-	return errors.ErrUnsupported
+func (h *scanningHosts) CanScan() bool { return !h.earlier }
+
+func (h *scanningHosts) Fetch(_ context.Context, node string, locations []string, directory string) error {
+	if !h.earlier || node == h.dying {
+		return io.ErrUnexpectedEOF
+	}
+	var sent bytes.Buffer
+	return errors.Join(backupfile.Send(&sent, h.directories[node], locations), backupfile.Receive(&sent, directory, io.Discard))
 }
 
 func (h *scanningHosts) List(context.Context, time.Time, time.Time) (all backupfile.List, _ error) {
+	all.Time = h.now
 	for node, directory := range h.directories {
 		segments, _ := journal.List(filepath.Join(directory, journal.Directory))
 		all.Segments = append(all.Segments, segments...)
@@ -53,10 +69,11 @@ func (h *scanningHosts) List(context.Context, time.Time, time.Time) (all backupf
 
 func (h *scanningHosts) Scan(ctx context.Context, node, request string, read func(io.Reader) error) error {
 	var answer bytes.Buffer
-	if err := backupfile.SendChanges(ctx, &answer, h.directories[node], request); err != nil {
+	h.heard = time.Now()
+	if err := backupfile.SendChanges(ctx, io.MultiWriter(&answer, h), h.directories[node], request); err != nil {
 		return err
 	}
-	if h.sent += answer.Len(); node == h.dying {
+	if node == h.dying {
 		answer.Truncate(answer.Len() / 2)
 	}
 	return read(&answer)
@@ -77,6 +94,22 @@ func (h *scanningHosts) recoverPrices(t testing.TB, at time.Time) string {
 		err = objects.RecoverAt(t.Context(), j, journal.Target{Time: at}, request, &out)
 	}
 	return fmt.Sprint(&out, err)
+}
+
+// wantsOfHost is wants for `recover --at latest` on a running host, whose clock is some time after its last tick.
+func (s shop) wantsOfHost(lag time.Duration, namespace, targets string, texts ...string) {
+	s.t.Helper()
+	var out strings.Builder
+	hosts := &scanningHosts{directories: map[string]string{s.Node: s.Directory}, now: s.Now.Add(lag)}
+	past, err := backupfile.OpenPast(s.t.Context(), "", backupfile.Options{Hosts: hosts})
+	check(s.t, err)
+	defer past.Close()
+	request := objects.Request{Namespace: namespace}
+	request.Targets, err = objects.ParseTargets(strings.Fields(targets))
+	check(s.t, errors.Join(err, objects.RecoverAt(s.t.Context(), objects.Journal{Past: past, Log: &out}, journal.Target{Latest: true}, request, &out)))
+	if !hasInOrder(out.String(), texts) {
+		s.t.Errorf("%s: want %q, got\n%s", request, texts, &out)
+	}
 }
 
 // busyHost has values of 10 KiB that do not compress, all in one namespace. In its journal, a tenth of them is deleted,
@@ -127,13 +160,15 @@ func BenchmarkOneObject(b *testing.B) {
 				}
 			}
 			b.ReportMetric(float64(hosts.sent)/1024, "KiB-sent")
+			b.ReportMetric(hosts.silence.Seconds(), "s-silent")
 		})
 	}
 }
 
 func TestHostsStandInForEachOtherAndCheckWhatTheyRead(t *testing.T) {
 	for fault, want := range map[string]string{
-		"gap": "tea: two", "dies": "tea: two", "damaged": "tea: two", "gap and other history": "different histories", "hash": "does not match the hash",
+		"gap": "tea: two", "dies": "tea: two", "earlier": "tea: two", "flipped": "tea: two",
+		"damaged": "tea: two", "gap and other history": "different histories", "hash": "does not match the hash",
 	} {
 		a, b := newShop(t), newShop(t)
 		hosts := &scanningHosts{directories: map[string]string{"master-0": a.Directory, "master-1": b.Directory}}
@@ -154,13 +189,16 @@ func TestHostsStandInForEachOtherAndCheckWhatTheyRead(t *testing.T) {
 			s.remove(1, "configmaps/shop/prices")
 		}
 		switch fault {
-		case "dies":
-			hosts.dying = "master-0"
+		case "dies", "earlier":
+			hosts.dying, hosts.earlier = "master-0", fault == "earlier"
+		case "flipped":
+			content, err := os.ReadFile(snapshot)
+			check(t, errors.Join(err, os.WriteFile(snapshot, bytes.ReplaceAll(content, []byte("first"), []byte("fyrst")), 0o600)))
 		case "damaged":
 			check(t, os.Truncate(snapshot, 5000))
 		}
 		said := hosts.recoverPrices(t, time.Time{})
-		if !strings.Contains(said, want) || strings.Contains(said, "Trying without") != (fault == "dies" || fault == "damaged") {
+		if !strings.Contains(said, want) || strings.Contains(said, "Trying without") == (strings.HasPrefix(fault, "gap") || fault == "hash") {
 			t.Errorf("%s:\n%s", fault, said)
 		}
 	}

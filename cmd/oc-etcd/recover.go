@@ -16,13 +16,17 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/objects"
 )
 
+// recoverOptions are the flags and arguments of recover.
+type recoverOptions struct {
+	objects.Undo
+	from, encryptionConfig string
+	at                     journal.Target
+	beforeDeletion         bool
+}
+
 func recoverCommand(connection *command.Connection) *cobra.Command {
-	var from, config string
-	var at journal.Target
-	var deleted bool
-	var request objects.Request
-	var undo objects.Undo
-	command := &cobra.Command{
+	var o recoverOptions
+	c := &cobra.Command{
 		Use:   "recover (--deletion RANGE | --before-deletion | --at TIME | --from BACKUP) [--namespace NAME] [TYPE[,TYPE...] [NAME...] | TYPE/NAME...]",
 		Short: "Print a namespace, a type or an object as it was, as YAML for oc create",
 		Long: `Print a namespace, a type or an object as it was, as YAML. It never writes to the cluster.
@@ -40,82 +44,87 @@ is left out or loses its status: read them first.` + backupHelp,
   oc etcd recover --from backup --namespace shop configmap/settings secret/login
   oc etcd recover --from backup --namespace shop --raw kafka/orders
   oc etcd recover --from backup clusterrole/auditor`,
-		Args: func(c *cobra.Command, arguments []string) (err error) {
-			switch request.Targets, err = objects.ParseTargets(arguments); {
-			case checkFrom(c, from) != nil:
-				return checkFrom(c, from)
-			case undo.First > 0 && (deleted || at != (journal.Target{}) || len(arguments) > 0):
-				return errors.New("--deletion names the objects and the time by itself: only --namespace can narrow it")
-			case undo.First > 0:
-			case !undo.Since.IsZero() && !deleted:
-				return errors.New("--since limits the search of --before-deletion or --deletion; for a moment, use --at")
-			case deleted && at != (journal.Target{}):
-				return errors.New("--before-deletion finds the time by itself: leave out --at or --revision")
-			case from == "" && !deleted && at == (journal.Target{}):
-				return errors.New("name the backup with --from, or the moment with --before-deletion or --at")
-			case err != nil:
-				return err
-			case request.Namespace == "" && len(arguments) == 0:
-				return errors.New("name a namespace with --namespace, or a cluster-scoped TYPE or TYPE/NAME")
-			case deleted && request.Namespace == "" && request.Targets[0].Name == "":
-				return errors.New("--before-deletion needs what was deleted: a --namespace, or TYPE/NAME; `oc etcd deleted` needs no name")
-			}
-			return nil
-		},
+		Args: o.parseArguments,
 	}
-	flags := command.Flags()
-	flags.StringVar(&from, "from", "", "the backup, or the directory or s3:// address with backups and their journal")
-	flags.BoolVar(&deleted, "before-deletion", false, "undo the last deletion of the named objects or types, or else of the namespace")
-	flags.Func("deletion", "undo the group of deletions with this `RANGE` of revisions, as oc etcd deleted prints it", func(text string) error {
-		_, _ = fmt.Sscanf(text, "%d-%d", &undo.First, &undo.Last)
-		if undo.First < 1 || undo.Last < undo.First || text != fmt.Sprintf("%d-%d", undo.First, undo.Last) {
-			return errors.New("it must be two revisions, such as 5012-5040: copy the command that `oc etcd deleted` prints")
-		}
-		return nil
+	flags := c.Flags()
+	flags.StringVar(&o.from, "from", "", "the backup, or the directory or s3:// address with backups and their journal")
+	flags.BoolVar(&o.beforeDeletion, "before-deletion", false, "undo the last deletion of the named objects or types, or else of the namespace")
+	flags.Func("deletion", "undo the group of deletions with this `RANGE` of revisions, as oc etcd deleted prints it", o.parseRange)
+	timeFlag(flags, &o.Since, "since", "search for deletions from the last backup before this `TIME` (default: the whole journal)")
+	o.at.AddFlags(flags)
+	flags.StringVarP(&o.Namespace, "namespace", "n", "", "the namespace; leave it out for a cluster-scoped type")
+	flags.BoolVar(&o.Secrets, "secrets", false, "also print Secrets, and Routes with a private key, unencrypted")
+	flags.BoolVar(&o.All, "all", false, "leave nothing out: also print Secrets, events, and what is generated, finished or deleted")
+	flags.BoolVar(&o.Raw, "raw", false, "print objects as stored, with their status and all metadata; for reading, not for loading")
+	flags.StringVar(&o.encryptionConfig, "encryption-config", "", "file with the API server's EncryptionConfiguration, for a bare snapshot or database")
+	return readingJournal(c, connection, func(ctx context.Context, options backupfile.Options, _ []string) error {
+		return o.run(ctx, c, options)
 	})
-	timeFlag(flags, &undo.Since, "since", "search for deletions from the last backup before this `TIME` (default: the whole journal)")
-	at.AddFlags(flags)
-	flags.StringVarP(&request.Namespace, "namespace", "n", "", "the namespace; leave it out for a cluster-scoped type")
-	flags.BoolVar(&request.Secrets, "secrets", false, "also print Secrets, and Routes with a private key, unencrypted")
-	flags.BoolVar(&request.All, "all", false, "leave nothing out: also print Secrets, events, and what is generated, finished or deleted")
-	flags.BoolVar(&request.Raw, "raw", false, "print objects as stored, with their status and all metadata; for reading, not for loading")
-	flags.StringVar(&config, "encryption-config", "", "file with the API server's EncryptionConfiguration, for a bare snapshot or database")
-	return readingJournal(command, connection, func(ctx context.Context, options backupfile.Options, _ []string) error {
-		var given backupfile.Encryption
-		if flags.Changed("encryption-config") {
-			text, err := os.ReadFile(config)
-			if err != nil {
-				return fmt.Errorf("read --encryption-config: %w", err)
-			}
-			// The parser's error could quote a key.
-			if yaml.Unmarshal(text, &given) != nil || len(given.Keys()) == 0 {
-				return fmt.Errorf("%s is not an EncryptionConfiguration with keys: on a control-plane host, that is "+
-					"/etc/kubernetes/static-pod-resources/kube-apiserver-pod-REVISION/%s", config, backupfile.EncryptionFile)
-			}
-		}
-		if undo.Request = request; deleted || undo.First > 0 || at != (journal.Target{}) {
-			return withJournal(ctx, command, from, options, func(j objects.Journal) error {
-				if j.Keys = given.Keys(); at != (journal.Target{}) {
-					return objects.RecoverAt(ctx, j, at, request, command.OutOrStdout())
-				}
-				return undo.Recover(ctx, j, command.OutOrStdout())
-			})
-		}
-		b, err := open(ctx, from, options)
+}
+
+func (o *recoverOptions) parseRange(text string) error {
+	_, _ = fmt.Sscanf(text, "%d-%d", &o.First, &o.Last)
+	if o.First < 1 || o.Last < o.First || text != fmt.Sprintf("%d-%d", o.First, o.Last) {
+		return errors.New("it must be two revisions, such as 5012-5040: copy the command that `oc etcd deleted` prints")
+	}
+	return nil
+}
+
+func (o *recoverOptions) parseArguments(c *cobra.Command, arguments []string) (err error) {
+	o.Targets, err = objects.ParseTargets(arguments)
+	switch hasMoment := o.at != (journal.Target{}); {
+	case checkFrom(c, o.from) != nil:
+		return checkFrom(c, o.from)
+	case o.First > 0 && (o.beforeDeletion || hasMoment || len(arguments) > 0):
+		return errors.New("--deletion names the objects and the time by itself: only --namespace can narrow it")
+	case o.First > 0:
+	case !o.Since.IsZero() && !o.beforeDeletion:
+		return errors.New("--since limits the search of --before-deletion or --deletion; for a moment, use --at")
+	case o.beforeDeletion && hasMoment:
+		return errors.New("--before-deletion finds the time by itself: leave out --at or --revision")
+	case o.from == "" && !o.beforeDeletion && !hasMoment:
+		return errors.New("name the backup with --from, or the moment with --before-deletion or --at")
+	case o.Namespace == "" && len(arguments) == 0:
+		return errors.New("name a namespace with --namespace, or a cluster-scoped TYPE or TYPE/NAME; `oc etcd deleted` needs no name")
+	}
+	return err
+}
+
+func (o *recoverOptions) run(ctx context.Context, c *cobra.Command, options backupfile.Options) error {
+	var given backupfile.Encryption
+	if c.Flags().Changed("encryption-config") {
+		text, err := os.ReadFile(o.encryptionConfig)
 		if err != nil {
-			return err
+			return fmt.Errorf("read --encryption-config: %w", err)
 		}
-		defer b.Close()
-		source := objects.Source{Read: b.Read, Log: command.ErrOrStderr()}
-		if source.Scratch, err = b.Scratch(); err != nil {
-			return err
+		// The parser's error could quote a key.
+		if yaml.Unmarshal(text, &given) != nil || len(given.Keys()) == 0 {
+			return fmt.Errorf("%s is not an EncryptionConfiguration with keys: on a control-plane host, that is "+
+				"/etc/kubernetes/static-pod-resources/kube-apiserver-pod-REVISION/%s", o.encryptionConfig, backupfile.EncryptionFile)
 		}
-		// Most objects need no key, and those that do are reported.
-		archived, err := b.Encryption()
-		if err != nil {
-			fmt.Fprintf(source.Log, "WARNING: %s.\n", keyspace.Printable(err.Error()))
-		}
-		source.Keys = append(archived.Keys(), given.Keys()...)
-		return objects.Recover(ctx, source, request, command.OutOrStdout())
-	})
+	}
+	if hasMoment := o.at != (journal.Target{}); hasMoment || o.beforeDeletion || o.First > 0 {
+		return withJournal(ctx, c, o.from, options, func(j objects.Journal) error {
+			if j.Keys = given.Keys(); hasMoment {
+				return objects.RecoverAt(ctx, j, o.at, o.Request, c.OutOrStdout())
+			}
+			return o.Recover(ctx, j, c.OutOrStdout())
+		})
+	}
+	b, err := open(ctx, o.from, options)
+	if err != nil {
+		return err
+	}
+	defer b.Close()
+	source := objects.Source{Read: b.Read, Log: c.ErrOrStderr()}
+	if source.Scratch, err = b.Scratch(); err != nil {
+		return err
+	}
+	// Most objects need no key, and those that do are reported.
+	archived, err := b.Encryption()
+	if err != nil {
+		fmt.Fprintf(source.Log, "WARNING: %s.\n", keyspace.Printable(err.Error()))
+	}
+	source.Keys = append(archived.Keys(), given.Keys()...)
+	return objects.Recover(ctx, source, o.Request, c.OutOrStdout())
 }

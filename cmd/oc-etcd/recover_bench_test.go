@@ -12,6 +12,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/serializer/protobuf"
@@ -51,6 +52,31 @@ func BenchmarkAwkwardObjects(b *testing.B) {
 			h.Pass(1)
 		}
 		measure(b, h.Directory, "history -n shop --diff widget/"+name+" --from", "recover -n shop --revision 3 widget/"+name+" --from")
+	}
+}
+
+// BenchmarkAwkwardBuiltIns has a ConfigMap of 130 kB in twelve versions, and a NetworkPolicy whose rules take two bytes each.
+func BenchmarkAwkwardBuiltIns(b *testing.B) {
+	h := snapshottest.NewHost(b, b.TempDir(), time.Now().Add(-time.Hour))
+	h.BackUp()
+	for version := range 12 {
+		var text strings.Builder
+		for i := range 9000 {
+			fmt.Fprintf(&text, "a%d\n%d=%d\n", i, i, version)
+		}
+		h.Put(pricesKey, strings.Replace(pricesOf("x"), `"x"`, strconv.Quote(text.String()), 1))
+	}
+	for version := range 3 {
+		encoded, err := runtime.Encode(protobuf.NewSerializer(nil, nil), &networkingv1.NetworkPolicy{
+			TypeMeta: metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"}, ObjectMeta: metav1.ObjectMeta{Name: "rules"},
+			Spec: networkingv1.NetworkPolicySpec{Ingress: make([]networkingv1.NetworkPolicyIngressRule, 780_000+version)},
+		})
+		check(b, err)
+		h.Put("/kubernetes.io/networkpolicies/shop/rules", string(encoded))
+	}
+	h.Pass(1)
+	for _, name := range []string{"cm/prices", "netpol/rules"} {
+		measure(b, h.Directory, "history -n shop --diff "+name+" --from", "recover -n shop --at latest "+name+" --from")
 	}
 }
 

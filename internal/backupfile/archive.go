@@ -1,6 +1,8 @@
 package backupfile
 
 import (
+	"bytes"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -56,7 +58,12 @@ func (b *Backup) EachArchived(visit func(name string, read func() ([]byte, error
 			return io.ReadAll(io.LimitReader(in, maxArchived))
 		})
 	})
-	if err := (&unpack.Walker{Visitor: each, Decrypt: b.decrypt}).Walk(filepath.Join(b.Directory, b.Archive)); err != nil {
+	walker := &unpack.Walker{Visitor: each, Decrypt: b.decrypt}
+	file := walker.File(filepath.Join(b.Directory, b.Archive))
+	if b.recorded != nil {
+		file = walker.Stream(bytes.NewReader(b.recorded))
+	}
+	if err := file.Walk(nil); err != nil {
 		return fmt.Errorf("%w, %s: %w", ErrArchive, keyspace.Printable(b.Archive), err)
 	}
 	return nil
@@ -76,6 +83,12 @@ func (b Backup) Encryption() (e Encryption, err error) {
 	return e, err
 }
 
+// recordedKeys returns the keys in an archive from the journal. Objects whose key cannot be read there are reported.
+func recordedKeys(archive []byte) []Key {
+	e, _ := Backup{Found: Found{Archive: "recorded"}, recorded: archive}.Encryption()
+	return e.Keys()
+}
+
 // Encryption is an EncryptionConfiguration of the API server. Providers stay as they were read.
 type Encryption struct {
 	Kind       string               `json:"kind"`
@@ -93,6 +106,37 @@ type provider map[string]json.RawMessage
 
 // Key is named as in keyspace.Contents. A cluster that was restored can give a name twice, with another secret.
 type Key struct{ Name, Secret string }
+
+// Keyring has the keys of several configurations. Each API server numbers its own from 1.
+type Keyring []Key
+
+// Add adds those that are new.
+func (r *Keyring) Add(keys []Key) {
+	for _, k := range keys {
+		if !slices.Contains(*r, k) {
+			*r = append(*r, k)
+		}
+	}
+}
+
+// Decrypt returns the plain form of the value of an etcd key; nil if no key fits.
+func (r *Keyring) Decrypt(key, value []byte) []byte {
+	name, data := keyspace.Encrypted(value)
+	if name == "" {
+		return value
+	}
+	provider, _, _ := strings.Cut(name, ":")
+	for _, k := range *r {
+		if secret, _ := base64.StdEncoding.DecodeString(k.Secret); k.Name == name {
+			// aescbc does not authenticate, so only a result in protobuf, CBOR or JSON tells the right key from a wrong one.
+			plain := keyspace.Decrypt(provider, secret, key, data)
+			if bytes.HasPrefix(plain, []byte("k8s\x00")) || bytes.HasPrefix(plain, []byte("\xd9\xd9\xf7")) || json.Valid(plain) {
+				return plain
+			}
+		}
+	}
+	return nil
+}
 
 func (p provider) Keys() (all []Key) {
 	for kind, text := range p {

@@ -63,6 +63,16 @@ func (b *Backup) Check(ctx context.Context, visit keyspace.Visitor) (keyspace.Co
 	return s.Contents, err
 }
 
+// checkUnchanged compares the files with the manifest, which the host wrote after it had checked the database's pages.
+// Unlike that check, it shows progress throughout, so a disk that hangs can be told from a large backup.
+func (b *Backup) checkUnchanged(ctx context.Context) error {
+	file, err := checkHash(ctx, b.Database)
+	if err = cmp.Or(err, b.Manifest.compare(SnapshotFile(b.name), file), b.checkOtherFiles()); err != nil {
+		return b.refusal(err)
+	}
+	return nil
+}
+
 // Read is for those who take what a snapshot still has. It refuses a wrong hash, but only warns of a missing one, and of
 // damage that leaves the keys readable. visit may then get the changes a second time, from the first on.
 func (b *Backup) Read(ctx context.Context, visit keyspace.Visitor) (keyspace.Contents, error) {

@@ -30,6 +30,8 @@ const (
 type List struct {
 	Format  string  `json:"format"`
 	Backups []Entry `json:"backups"`
+	// Time is the present by the hosts' clocks; zero for a copy, a bucket, and hosts of an earlier release.
+	Time time.Time `json:"time,omitzero"`
 	// Proved are the hourly backups that have passed a test restore, including those that were deleted since.
 	Proved []ID `json:"proved,omitempty"`
 	// Restorable are the times that the journal can go back to.
@@ -80,6 +82,7 @@ func ListOf(copies []offsite.Copy) (l List) {
 func Merge(lists ...List) List {
 	all := List{Format: ListFormat, Backups: []Entry{}}
 	for _, l := range lists {
+		all.Time = slices.MaxFunc([]time.Time{all.Time, l.Time}, time.Time.Compare)
 		all.Backups = append(all.Backups, l.Backups...)
 		all.Proved = append(all.Proved, l.Proved...)
 		all.Restorable = append(all.Restorable, l.Restorable...)
@@ -114,6 +117,7 @@ func (l List) Bases() (all []journal.Base) {
 
 // Print writes a table, followed by the problems.
 func (l List) Print(to io.Writer, now time.Time) error {
+	now = cmp.Or(l.Time, now)
 	table := tabwriter.NewWriter(to, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "AGE\tSIZE\tNODE\tKIND\tTEST RESTORE\tLOCATION")
 	for _, b := range l.Backups {

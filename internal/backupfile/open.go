@@ -43,6 +43,8 @@ type Backup struct {
 	remove     func()
 	// journal: segments are unpacked too.
 	journal bool
+	// recorded is an archive of static pods from the journal, which takes the place of the file.
+	recorded []byte
 }
 
 // Open opens a directory, a file or an s3:// address. The caller closes the Backup.

@@ -140,7 +140,7 @@ func (p *Past) segments(ctx context.Context, wanted []journal.Segment) ([]journa
 		for _, s := range segments {
 			locations, p.fetched[s] = append(locations, s.Path), filepath.Join(directory, path.Base(s.Path))
 		}
-		if err := p.shelf.Fetch(ctx, node, locations, directory); err != nil {
+		if err := p.fetch(ctx, node, locations, directory); err != nil {
 			return nil, err
 		}
 	}
@@ -148,6 +148,15 @@ func (p *Past) segments(ctx context.Context, wanted []journal.Segment) ([]journa
 		result[i].Path = p.fetched[s]
 	}
 	return result, nil
+}
+
+// fetch lets another host stand in for one that fails, unless the fault is that of the local disk.
+func (p *Past) fetch(ctx context.Context, node string, locations []string, directory string) error {
+	err := p.shelf.Fetch(ctx, node, locations, directory)
+	if _, isLocal := errors.AsType[*os.PathError](err); err != nil && !isLocal && p.shelf == p.result.options.Hosts {
+		return unusable{err, node}
+	}
+	return err
 }
 
 // unusable is the error of a backup that is not intact, or of a host that has stopped answering.
@@ -193,7 +202,7 @@ func (p *Past) base(ctx context.Context, e Entry) (b *Backup, err error) {
 	location := e.Location
 	if p.shelf == b.options.Hosts {
 		fmt.Fprintf(p.log(), "Fetching %s from node %s (%.1f MiB)...\n", escape(e.Location), escape(e.Node), float64(e.Bytes)/(1<<20))
-		location, err = b.scratch, p.shelf.Fetch(ctx, e.Node, []string{e.Location}, b.scratch)
+		location, err = b.scratch, p.fetch(ctx, e.Node, []string{e.Location}, b.scratch)
 	}
 	if err == nil {
 		err = b.find(ctx, location)
@@ -201,20 +210,17 @@ func (p *Past) base(ctx context.Context, e Entry) (b *Backup, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := b.checkAs(ctx, e); err != nil {
-		return nil, err
+	_, err = b.Check(ctx, nil)
+	if err = cmp.Or(err, b.checkListedAs(e)); err != nil {
+		return nil, unusable{err, e.Node + e.Location}
 	}
 	p.bases[e] = b
 	return b, nil
 }
 
-func (b *Backup) checkAs(ctx context.Context, e Entry) error {
-	_, err := b.Check(ctx, nil)
-	if err == nil && (b.Manifest == nil || b.Manifest.Revision != e.Revision || b.Manifest.Cluster != e.Cluster) {
-		err = fmt.Errorf("%s is not the backup of revision %d that was listed", escape(e.Location), e.Revision)
-	}
-	if err != nil {
-		return unusable{err, e.Node + e.Location}
+func (b *Backup) checkListedAs(e Entry) error {
+	if b.Manifest == nil || b.Manifest.Revision != e.Revision || b.Manifest.Cluster != e.Cluster {
+		return fmt.Errorf("%s is not the backup of revision %d that was listed", escape(e.Location), e.Revision)
 	}
 	return nil
 }

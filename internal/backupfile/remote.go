@@ -109,17 +109,15 @@ func (r request) scanIn(ctx context.Context, root string, step *progress.Step, v
 		return Scanned{}, fmt.Errorf("%q is not in %s", location, root)
 	}
 	base, err := Open(ctx, location, Options{})
+	if err == nil {
+		defer base.Close()
+		err = cmp.Or(base.checkListedAs(s.Base), base.unpackSnapshot(ctx))
+	}
+	if err == nil && !r.Checked {
+		err = base.checkUnchanged(ctx)
+	}
 	if err != nil {
 		return Scanned{}, unusable{err, s.Base.Node + s.Base.Location}
-	}
-	defer base.Close()
-	if r.Checked {
-		err = base.unpackSnapshot(ctx)
-	} else {
-		err = base.checkAs(ctx, s.Base)
-	}
-	if err != nil {
-		return Scanned{}, err
 	}
 	return s.read(ctx, base, chain, step, visit)
 }
@@ -138,7 +136,7 @@ func (p *Past) scanOnHosts(ctx context.Context, stretch journal.Stretch, s scan,
 		if err != nil {
 			return all, err
 		}
-		all.addKeys(end.End.Keys)
+		all.Keys.Add(end.End.Keys)
 		for resource, count := range end.End.Counted {
 			all.Counted[resource] += count
 		}

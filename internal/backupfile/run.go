@@ -1,19 +1,12 @@
 package backupfile
 
 import (
-	"archive/tar"
-	"bytes"
 	"cmp"
-	"compress/gzip"
 	"context"
-	"encoding/base64"
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
-
-	"sigs.k8s.io/yaml"
 
 	"github.com/openshift/cluster-etcd-operator/internal/database"
 	"github.com/openshift/cluster-etcd-operator/internal/journal"
@@ -32,6 +25,13 @@ type Run struct {
 	moment
 	// listed has the backups that were known, in the order of preference.
 	listed List
+}
+
+// IsCurrent reports whether hosts are still recording the run, by their own clocks. Of a copy, that is unknown.
+func (r Run) IsCurrent() bool {
+	now := r.listed.Time
+	end := journal.Latest(r.listed.Segments, now)
+	return now.Sub(end.To).Abs() < time.Minute && r.stretch.Has(end.Cluster, end.Last)
 }
 
 // Runs returns those that reach from a time to the present, from old to new. There is a gap or a restore between two.
@@ -123,7 +123,7 @@ func (r Run) Unproved() Run {
 // Scanned is what a scan has found besides its records.
 type Scanned struct {
 	// Keys are those that the API server had meanwhile.
-	Keys []Key `json:"keys,omitempty"`
+	Keys Keyring `json:"keys,omitempty"`
 	// Counted is as in keyspace.Filter.
 	Counted  map[string]int   `json:"counted,omitempty"`
 	Proved   int64            `json:"proved,omitempty"`
@@ -173,7 +173,7 @@ func (p *Past) scanHere(ctx context.Context, stretch journal.Stretch, s scan, vi
 // read does the work of a scan. base was checked, and is nil for a later part.
 func (s scan) read(ctx context.Context, base *Backup, chain []journal.Segment, step *progress.Step,
 	visit func(keyspace.Record) error) (found Scanned, err error) {
-	filter := keyspace.NewFilter(s.Query, found.decrypt, visit)
+	filter := keyspace.NewFilter(s.Query, found.Keys.Decrypt, visit)
 	v := journal.Visitor{
 		Row: func(row journal.Row) error {
 			c, err := database.ParseChange(row.Key, row.Value)
@@ -185,12 +185,12 @@ func (s scan) read(ctx context.Context, base *Backup, chain []journal.Segment, s
 			}
 			return filter.Add(c)
 		},
-		Files: func(archive []byte) { found.addKeys(recordedKeys(archive)) },
+		Files: func(archive []byte) { found.Keys.Add(recordedKeys(archive)) },
 	}
 	if base != nil {
 		// Objects whose key is missing are reported.
 		archived, _ := base.Encryption()
-		found.addKeys(archived.Keys())
+		found.Keys.Add(archived.Keys())
 		if found.Proved, err = s.prove(ctx, base, chain); err == nil {
 			s.After, err = journal.WalkSnapshot(ctx, base.Database, v)
 		}
@@ -217,49 +217,4 @@ func (s scan) prove(ctx context.Context, base *Backup, chain []journal.Segment) 
 		return 0, err
 	}
 	return replay.Proved, replay.Check(ctx)
-}
-
-func (s *Scanned) addKeys(keys []Key) {
-	for _, k := range keys {
-		if !slices.Contains(s.Keys, k) {
-			s.Keys = append(s.Keys, k)
-		}
-	}
-}
-
-// decrypt returns nil if no key fits.
-func (s *Scanned) decrypt(key, value []byte) []byte {
-	name, data := keyspace.Encrypted(value)
-	if name == "" {
-		return value
-	}
-	provider, _, _ := strings.Cut(name, ":")
-	for _, k := range s.Keys {
-		if secret, _ := base64.StdEncoding.DecodeString(k.Secret); k.Name == name {
-			if plain := keyspace.Decrypt(provider, secret, key, data); plain != nil {
-				return plain
-			}
-		}
-	}
-	return nil
-}
-
-// recordedKeys returns the keys in an archive of static pods from the journal. It writes no file, since hosts call it too.
-func recordedKeys(archive []byte) []Key {
-	plain, err := gzip.NewReader(bytes.NewReader(archive))
-	if err != nil {
-		return nil
-	}
-	for files := tar.NewReader(plain); ; {
-		header, err := files.Next()
-		if err != nil {
-			return nil
-		}
-		if strings.Contains(header.Name, "kube-apiserver-pod-") && strings.HasSuffix(header.Name, "/"+EncryptionFile) {
-			var e Encryption
-			text, _ := io.ReadAll(io.LimitReader(files, maxArchived))
-			_ = yaml.Unmarshal(text, &e)
-			return e.Keys()
-		}
-	}
 }

@@ -22,11 +22,7 @@ var (
 	ErrInUse   = errors.New("a running etcd has locked the database")
 )
 
-const (
-	bufferSize = 64 << 10
-	// slowestCheck is in bytes per second. The child sends nothing while it maps and checks the file.
-	slowestCheck = 20 << 20
-)
+const bufferSize = 64 << 10
 
 // Visitor gets one key. Its slices are valid until it returns. An error means that the key is damaged.
 type Visitor func(bucket string, key, value []byte) error
@@ -68,11 +64,7 @@ func walk(ctx context.Context, path, bucket string, visit Visitor) error {
 	if err != nil {
 		return fmt.Errorf("start the database reader: %w", err)
 	}
-	pulse := progress.PulseOf(ctx)
-	from := bufio.NewReaderSize(io.TeeReader(keys, pulse), bufferSize)
-	pulse.Excuse(info.Size() / slowestCheck)
-	_, _ = from.Peek(1)
-	pulse.Excuse(0)
+	from := bufio.NewReaderSize(io.TeeReader(keys, progress.PulseOf(ctx)), bufferSize)
 	refused := receive(from, info.Size(), visit)
 	if refused != nil {
 		_ = child.Process.Kill()

@@ -44,11 +44,11 @@ func (h *History) Print(ctx context.Context, j Journal) error {
 	h.hidden = hider{}
 	return j.survey(ctx, keyspace.Query{Values: h.patterns(), Every: true, Since: h.Since}, func(t *timeline) error {
 		keys, unmatched, err := t.resolve(ctx, h.Request)
-		if err != nil || errors.Is(unmatched, errAmbiguous) {
-			return cmp.Or(err, unmatched)
+		if err != nil {
+			return err
 		} else if unmatched != nil {
-			return fmt.Errorf("there was no %s from %s to %s: check its type, name and --namespace, or find it with `oc etcd deleted`",
-				h.Request, format(t.runs[0].From), format(t.runs[len(t.runs)-1].To))
+			return errors.Join(fmt.Errorf("there was no %s from %s to %s: check its type, name and --namespace, or find it with `oc etcd deleted`",
+				h.Request, format(t.runs[0].From), format(t.runs[len(t.runs)-1].To)), t.explainMiss(ctx, h.Request, t.everSeen))
 		}
 		for i, run := range t.runs {
 			if i > 0 {

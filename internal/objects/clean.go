@@ -180,7 +180,11 @@ func (r *recovery) statusIsData(k keyspace.Key, o *object) bool {
 // definitionOf returns the CRD of an object; nil if there is none. Objects come sorted by type, and a CRD can take long to decode.
 func (r *recovery) definitionOf(k keyspace.Key) *object {
 	if r.lastType != k.Type {
-		r.lastType, r.lastCRD = k.Type, r.definition(k.Type)
+		r.lastType, r.lastCRD = k.Type, r.live(containersOf(k)[1])
+		// The object is loaded under the CRD that exists now, unless that must be created too.
+		if r.lastCRD == nil || r.lastCRD.isTerminating() {
+			r.lastCRD = r.definition(k.Type)
+		}
 	}
 	return r.lastCRD
 }

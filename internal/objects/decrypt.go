@@ -1,11 +1,9 @@
 package objects
 
 import (
-	"bytes"
 	"encoding/base64"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
@@ -18,17 +16,7 @@ var (
 	errNoKey = errors.New("put the backup's own static_kuberesources_*.tar.gz beside the snapshot, or use --encryption-config")
 )
 
-// keyring maps "provider:name" to secrets. Each API server numbers its keys from 1, so a name can have several.
-type keyring map[string][][]byte
-
-func (r keyring) add(keys []backupfile.Key) {
-	for _, key := range keys {
-		secret := fromBase64(key.Secret)
-		if !slices.ContainsFunc(r[key.Name], func(known []byte) bool { return bytes.Equal(known, secret) }) {
-			r[key.Name] = append(r[key.Name], secret)
-		}
-	}
-}
+type keyring struct{ backupfile.Keyring }
 
 func fromBase64(text string) []byte {
 	decoded, _ := base64.StdEncoding.DecodeString(text)
@@ -37,7 +25,7 @@ func fromBase64(text string) []byte {
 
 // read decrypts and decodes the value of an etcd key.
 func (r keyring) read(key, value []byte) (*object, error) {
-	name, data := keyspace.Encrypted(value)
+	name, _ := keyspace.Encrypted(value)
 	if name == "" {
 		return decode(value)
 	}
@@ -48,18 +36,13 @@ func (r keyring) read(key, value []byte) (*object, error) {
 	if keyspace.Unapproved(provider) {
 		return nil, errFIPS
 	}
-	err := fmt.Errorf("encrypted with key %s, which was not found; %w", name, errNoKey)
-	for _, secret := range r[name] {
-		plain := keyspace.Decrypt(provider, secret, key, data)
-		// aescbc does not authenticate, so only the result tells a wrong key from the right one.
-		if !bytes.HasPrefix(plain, protobufMagic) && !bytes.HasPrefix(plain, cborMagic) && !bytes.HasPrefix(plain, []byte(`{"`)) {
-			continue
-		}
-		var o *object
-		if o, err = decode(plain); err == nil {
-			o.encrypted = true
-			return o, nil
-		}
+	plain := r.Decrypt(key, value)
+	if plain == nil {
+		return nil, fmt.Errorf("encrypted with key %s, which was not found; %w", name, errNoKey)
 	}
-	return nil, err
+	o, err := decode(plain)
+	if err == nil {
+		o.encrypted = true
+	}
+	return o, err
 }

@@ -166,15 +166,15 @@ func isOf(k keyspace.Key, namespace string) bool {
 
 func (w *wave) when() string {
 	if w.time.IsZero() {
-		return "before " + w.backup.UTC().Format(time.RFC3339)
+		return "before " + format(w.backup)
 	}
-	return w.time.UTC().Format(time.RFC3339)
+	return format(w.time)
 }
 
 // command returns the one that prints all of a wave. --since spares it the rest of the journal.
 func (w *wave) command(flags string) string {
 	since := slices.MaxFunc([]time.Time{w.backup, w.since.Add(-time.Minute)}, time.Time.Compare)
-	return fmt.Sprintf("oc etcd recover --deletion %d-%d --since %s --secrets%s", w.first, w.last, since.UTC().Format(time.RFC3339), flags)
+	return fmt.Sprintf("oc etcd recover --deletion %d-%d --since %s --secrets%s", w.first, w.last, format(since), flags)
 }
 
 // byType words some counts, the largest first.

@@ -28,7 +28,7 @@ func FuzzStoredObject(f *testing.F) {
 		key, plain := "/registry/"+path, stored(f, describe(path, seed[0], ownedBy("A", "a"), seed[1]))
 		f.Add(key, []byte(plain))
 		for _, provider := range []string{"aescbc", "aesgcm", "secretbox"} {
-			keys.add(keysIn(f, []byte(configOf(provider, 1))))
+			keys.Add(keysIn(f, []byte(configOf(provider, 1))))
 			f.Add(key, []byte(encrypt(f, provider, 1, key, plain)))
 		}
 	}

@@ -3,7 +3,6 @@ package objects
 import (
 	"maps"
 	"slices"
-	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -25,13 +24,18 @@ var assigned = map[string][]string{
 // setEnd takes the last run of a timeline for what exists now.
 func (r *recovery) setEnd(t *timeline) {
 	last := len(t.runs) - 1
-	r.end, r.endIsOld = t.versions[last], time.Since(t.runs[last].To) > 5*time.Minute
+	r.end, r.endIsOld = t.versions[last], !t.runs[last].IsCurrent()
 }
 
 // live returns an object as it is at the journal's end; nil if it is gone, or that is unknown.
 func (r *recovery) live(k keyspace.Key) *object {
 	o, _ := r.at(valueAt(r.end[k], latest))
 	return o
+}
+
+// isUnreadable reports whether an object exists at the journal's end, but cannot be decrypted or decoded.
+func (r *recovery) isUnreadable(k keyspace.Key) bool {
+	return r.end != nil && !r.isGone(k) && r.live(k) == nil
 }
 
 // isGone reports whether an object is known not to exist at the journal's end.
@@ -66,7 +70,7 @@ func (r *recovery) cleanForReplace(k keyspace.Key, o, live *object) {
 	r.note("These exist, so they are printed for `oc replace -f FILE`, with their present bindings. "+
 		"To create one anew, delete it first, and then run this command again", r.name(k))
 	if r.endIsOld {
-		r.note("WARNING: the journal is not current, so check that these still exist", r.name(k))
+		r.note("WARNING: the journal is a copy or may not be current, so check that these still exist", r.name(k))
 	}
 	for _, name := range assigned[k.Type] {
 		o.copyFrom(live, "spec", name)
@@ -74,6 +78,10 @@ func (r *recovery) cleanForReplace(k keyspace.Key, o, live *object) {
 	switch k.Type {
 	case volumes:
 		r.cleanVolume(k, o)
+	case "imagestreams":
+		if live.GetUID() != o.GetUID() {
+			r.cleanImageStream(k, o)
+		}
 	case "services":
 		// The API server keeps those that an update leaves out.
 		if o.text("spec", "clusterIP") != "None" {
@@ -145,6 +153,8 @@ func (o *object) copyFrom(other *object, fields ...string) {
 func (r *recovery) noteLive(k keyspace.Key, o *object) {
 	namespace := keyspace.Key{Type: "namespaces", Name: k.Namespace}
 	switch live := r.live(k); {
+	case live == nil && r.isUnreadable(k):
+		r.note("WARNING: these exist, but cannot be read. `oc replace` would drop their present owners, finalizers and bindings", r.name(k))
 	case live != nil && live.isTerminating():
 		r.note("WARNING: these are still Terminating, which no update can undo. Once they are gone, run this command again", r.name(k))
 	case live != nil && r.removed[k] && special[k.Type].retained != nil && live.GetUID() != o.GetUID():

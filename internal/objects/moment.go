@@ -37,7 +37,8 @@ func RecoverAt(ctx context.Context, j Journal, at journal.Target, request Reques
 			r := t.stateAt(request)
 			keys, err := r.choose()
 			if err != nil {
-				return t.explainMiss(ctx, request, err)
+				t.runs = t.runs[:1]
+				return cmp.Or(t.explainMiss(ctx, request, t.stateAt), err)
 			}
 			if unknown == nil {
 				r.setEnd(t)
@@ -63,12 +64,12 @@ func (t *timeline) stateAt(request Request) *recovery {
 	return r
 }
 
-// explainMiss fetches the other names, so that the error can list the closest ones.
-func (t *timeline) explainMiss(ctx context.Context, request Request, miss error) error {
-	names := append(Request{Namespace: request.Namespace}.patterns(), allOf("namespaces"))
-	if t.runs = t.runs[:1]; !request.byName() || t.load(ctx, keyspace.Query{Values: names, NamesOnly: true}) != nil {
-		return miss
+// explainMiss fetches the other names, and returns an error that lists the closest ones in some state.
+func (t *timeline) explainMiss(ctx context.Context, request Request, state func(Request) *recovery) error {
+	if request.byName() {
+		// If this fails, there are only fewer names to suggest.
+		_ = t.load(ctx, keyspace.Query{Values: append(Request{Namespace: request.Namespace}.patterns(), allOf("namespaces")), NamesOnly: true})
 	}
-	_, err := t.stateAt(request).choose()
-	return cmp.Or(err, miss)
+	_, err := state(request).choose()
+	return err
 }

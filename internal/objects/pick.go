@@ -3,7 +3,6 @@ package objects
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -17,14 +16,15 @@ type picked struct {
 	taken, passed []*removal
 	// intact are named objects that were not deleted.
 	intact []keyspace.Key
+	// unmatched are the targets that match no object at any time.
+	unmatched []Target
 }
 
 func (u Undo) pick(ctx context.Context, t *timeline) (p picked, err error) {
 	keys := []keyspace.Key{u.namespaceKey()}
-	var unmatched error
 	if len(u.Targets) > 0 {
-		if keys, unmatched, err = t.resolve(ctx, u.Request); err != nil || errors.Is(unmatched, errAmbiguous) {
-			return p, cmp.Or(err, unmatched)
+		if keys, p.unmatched, err = t.resolve(ctx, u.Request); err != nil {
+			return p, err
 		}
 	}
 	what := u.String()
@@ -32,7 +32,9 @@ func (u Undo) pick(ctx context.Context, t *timeline) (p picked, err error) {
 	case u.First > 0:
 		what, p.taken = fmt.Sprintf("revisions %d to %d", u.First, u.Last), u.inRange(t.waves)
 	case len(u.Targets) > 0 && !u.byName():
-		p = lastWaveOf(all)
+		p.taken, p.passed = lastWaveOf(all)
+	case p.unmatched != nil:
+		what = Request{Namespace: u.Namespace, Targets: p.unmatched}.String()
 	default:
 		for _, k := range keys {
 			own := slices.DeleteFunc(slices.Clone(all), func(r *removal) bool { return r.Key != k })
@@ -46,10 +48,6 @@ func (u Undo) pick(ctx context.Context, t *timeline) (p picked, err error) {
 	if err := t.checkGaps(keys, p); err != nil || len(p.taken) > 0 {
 		return p, err
 	}
-	var cause string
-	if unmatched != nil && !u.byName() {
-		cause = " (" + unmatched.Error() + ")"
-	}
 	var others []string
 	for _, w := range slices.Backward(t.waves) {
 		for _, r := range w.notable() {
@@ -58,9 +56,9 @@ func (u Undo) pick(ctx context.Context, t *timeline) (p picked, err error) {
 			}
 		}
 	}
-	return p, fmt.Errorf("no deletion of %s began between %s and %s%s. `oc etcd deleted` lists what was deleted then: %s. "+
+	return p, fmt.Errorf("no deletion of %s began between %s and %s. `oc etcd deleted` lists what was deleted then: %s. "+
 		"For an earlier deletion, name a backup with --from and leave out --before-deletion",
-		what, format(t.runs[0].From), format(t.runs[len(t.runs)-1].To), cause, cmp.Or(keyspace.Some(others, fewNames), "nothing"))
+		what, format(t.runs[0].From), format(t.runs[len(t.runs)-1].To), cmp.Or(keyspace.Some(others, maxOtherNames), "nothing"))
 }
 
 // inRange returns the removals of a listed group. If two histories have those revisions, it is the first since u.Since.
@@ -78,22 +76,22 @@ func (u Undo) inRange(waves []*wave) (taken []*removal) {
 	return taken
 }
 
-// lastWaveOf takes the last wave that was not routine. Earlier ones may have been meant.
-func lastWaveOf(all []*removal) (p picked) {
-	var last *wave
+// lastWaveOf takes the last wave, and a routine one only if there is no other. Earlier ones may have been meant.
+func lastWaveOf(all []*removal) (taken, passed []*removal) {
+	last := &removal{routine: true}
 	for _, r := range all {
-		if !r.routine {
-			last = r.wave
+		if !r.routine || last.routine {
+			last = r
 		}
 	}
 	for _, r := range all {
-		if r.wave == last {
-			p.taken = append(p.taken, r)
-		} else if !r.routine {
-			p.passed = append(p.passed, r)
+		if r.wave == last.wave {
+			taken = append(taken, r)
+		} else if !r.routine || last.routine {
+			passed = append(passed, r)
 		}
 	}
-	return p
+	return taken, passed
 }
 
 // removalsOf returns those of some keys, from old to new. An object in a Terminating namespace or CRD has one already.

@@ -52,21 +52,13 @@ type extent struct {
 	deleted int64
 }
 
-// load reads a snapshot, and stores the changes for which keep is true. The caller closes the store.
-func load(ctx context.Context, from Source, keep func(keyspace.Key, database.Change) bool) (*store, error) {
-	s := &store{}
-	if err := s.fill(ctx, from, keep); err != nil {
-		return nil, err
-	}
-	return s, nil
-}
-
+// fill reads a snapshot, and stores the changes for which keep is true. The caller closes the store.
 func (s *store) fill(ctx context.Context, from Source, keep func(keyspace.Key, database.Change) bool) (err error) {
 	if s.file, err = os.CreateTemp(from.Scratch, "values-"); err != nil {
 		return err
 	}
-	s.index, s.keys = map[group]map[string]extent{}, keyring{}
-	s.keys.add(from.Keys)
+	s.index = map[group]map[string]extent{}
+	s.keys.Add(from.Keys)
 	out, size := bufio.NewWriterSize(s.file, 64<<10), int64(0)
 	s.contents, err = from.Read(ctx, func(c database.Change) error {
 		k := keyspace.Parse(string(c.Key))
@@ -139,7 +131,7 @@ func (s *store) loadKeysAt(at extent) {
 	if secret, err := s.at(at); err == nil {
 		var config backupfile.Encryption
 		_ = yaml.Unmarshal(fromBase64(secret.text("data", "encryption-config")), &config)
-		s.keys.add(config.Keys())
+		s.keys.Add(config.Keys())
 	}
 }
 

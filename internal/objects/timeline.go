@@ -3,6 +3,7 @@ package objects
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -71,8 +72,8 @@ type timeline struct {
 
 // withTimeline calls use with an empty timeline.
 func (j Journal) withTimeline(runs []backupfile.Run, use func(*timeline) error) error {
-	t := &timeline{store: store{keys: keyring{}}, past: j.Past, runs: runs, deletions: deletions{counted: map[string]int{}}}
-	t.keys.add(j.Keys)
+	t := &timeline{past: j.Past, runs: runs, deletions: deletions{counted: map[string]int{}}}
+	t.keys.Add(j.Keys)
 	for range runs {
 		t.versions = append(t.versions, versions{})
 	}
@@ -119,7 +120,7 @@ func (t *timeline) load(ctx context.Context, q keyspace.Query) error {
 			return err
 		}
 		t.runs[i] = run.Unproved()
-		t.keys.add(found.Keys)
+		t.keys.Add(found.Keys)
 		for resource, count := range found.Counted {
 			t.counted[resource] += count
 		}
@@ -217,11 +218,25 @@ func (t *timeline) recovery(request Request, keep func(keyspace.Key) bool) *reco
 	return r
 }
 
-// resolve returns the keys that the targets of a request have meant at any time. unmatched says why there are none.
-func (t *timeline) resolve(ctx context.Context, request Request) (keys []keyspace.Key, unmatched, err error) {
+// resolve returns the keys that the targets of a request have meant at any time, and the targets that have meant none.
+func (t *timeline) resolve(ctx context.Context, request Request) (keys []keyspace.Key, unmatched []Target, err error) {
 	err = t.loadMissing(ctx, t.definitions())
-	keys, unmatched = t.recovery(request, func(keyspace.Key) bool { return true }).choose()
-	return keys, unmatched, err
+	r := t.everSeen(request)
+	for _, target := range request.Targets {
+		r.Targets = []Target{target}
+		own, miss := r.choose()
+		if keys = append(keys, own...); errors.Is(miss, errAmbiguous) {
+			err = cmp.Or(err, miss)
+		} else if miss != nil {
+			unmatched = append(unmatched, target)
+		}
+	}
+	slices.SortFunc(keys, compareKeys)
+	return slices.Compact(keys), unmatched, err
+}
+
+func (t *timeline) everSeen(request Request) *recovery {
+	return t.recovery(request, func(keyspace.Key) bool { return true })
 }
 
 func allOf(clusterScoped string) keyspace.Key {

@@ -139,7 +139,7 @@ func (u Undo) stateBefore(p picked, t *timeline, place map[int]int) *recovery {
 	return r
 }
 
-// maxOtherWaves is how many other deletions the notes list, and maxOtherNames how many objects of each.
+// maxOtherWaves is how many other deletions the notes give a command for, and maxOtherNames how many objects of each.
 const maxOtherWaves, maxOtherNames = 20, 100
 
 // describe says which deletion was taken, what went with it and is not printed, and which others there were.
@@ -163,9 +163,14 @@ func (u Undo) describe(j Journal, r *recovery, p picked, waves []*wave) {
 	for _, other := range p.passed {
 		if r.removed[other.Key] {
 			passed[other.wave] = append(passed[other.wave], fmt.Sprintf("%s (--revision %d)", u.name(other.Key), other.before))
+		} else if other.routine {
+			r.note("Left out, since they were deleted earlier, as a matter of routine. To get one, name it", u.name(other.Key))
 		} else if passed[other.wave] == nil {
 			passed[other.wave] = []string{}
 		}
+	}
+	for _, target := range p.unmatched {
+		r.note("WARNING: there were no objects of these types, or they are misspelled", keyspace.Printable(target.Type))
 	}
 	others := 0
 	for _, w := range slices.Backward(waves) {
@@ -173,7 +178,7 @@ func (u Undo) describe(j Journal, r *recovery, p picked, waves []*wave) {
 			r.note(fmt.Sprintf("WARNING: these were deleted more than once, and the last deletion is printed. Another, of %s, was at %s",
 				countObjects(max(len(w.notable()), 1)), w.when()), keyspace.Some(passed[w], maxOtherNames))
 		}
-		if !taken[w] && passed[w] == nil && !u.isRelated(w, p.taken[0].wave) {
+		if !taken[w] && passed[w] == nil && !u.isRelated(w, p.taken[0].wave, r.removed) {
 			continue
 		}
 		var names []string
@@ -190,17 +195,17 @@ func (u Undo) describe(j Journal, r *recovery, p picked, waves []*wave) {
 			others++
 			r.note("WARNING: more was deleted at "+w.when()+", and is not printed"+advice, keyspace.Some(names, maxOtherNames))
 		default:
-			r.note("WARNING: `oc etcd deleted` lists further deletions at", w.when())
+			r.note("WARNING: more was deleted before that, and is not printed. `oc etcd deleted` has the commands for", keyspace.Some(names, maxOtherNames))
 		}
 	}
 }
 
-// isRelated reports whether a wave may belong to the deletion of a whole namespace: it was in that namespace, or has
-// deleted cluster-scoped objects within a minute.
-func (u Undo) isRelated(w, taken *wave) bool {
-	if u.First > 0 || len(u.Targets) > 0 {
-		return false
-	}
-	isNear := taken.time.Sub(w.ended) < time.Minute && w.time.Sub(taken.ended) < time.Minute
-	return w.touches(u.Namespace) || isNear && slices.ContainsFunc(w.notable(), func(r *removal) bool { return r.Namespace == "" })
+// isRelated reports whether a wave may belong to the deletion of a namespace or a CRD: it has taken some of their content,
+// or cluster-scoped objects within a minute of a whole namespace.
+func (u Undo) isRelated(w, taken *wave, removed map[keyspace.Key]bool) bool {
+	isNear := len(u.Targets) == 0 && taken.time.Sub(w.ended) < time.Minute && w.time.Sub(taken.ended) < time.Minute
+	return u.First == 0 && slices.ContainsFunc(w.notable(), func(r *removal) bool {
+		containers := containersOf(r.Key)
+		return removed[containers[0]] || removed[containers[1]] || isNear && r.Namespace == ""
+	})
 }

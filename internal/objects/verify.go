@@ -40,7 +40,8 @@ func Verify(ctx context.Context, from Source, takers ...Taker) (Summary, error) 
 	samples := map[string]*sample{}
 	// The encrypted objects, by a hash that takes much less memory than their key.
 	live, seed := map[uint64]*sample{}, maphash.MakeSeed()
-	s, err := load(ctx, from, func(k keyspace.Key, c database.Change) bool {
+	var s store
+	err := s.fill(ctx, from, func(k keyspace.Key, c database.Change) bool {
 		id := maphash.Bytes(seed, c.Key)
 		delete(live, id)
 		if key, _ := keyspace.Encrypted(c.Value); key != "" && !c.Deleted {

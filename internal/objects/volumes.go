@@ -58,8 +58,8 @@ func (r *recovery) cleanVolume(k keyspace.Key, o *object) {
 	var mayBeReleased bool
 	switch {
 	case r.isInUse(o):
-		mayBeReleased = r.endIsOld
-	case r.end == nil && len(r.Targets) > 0 && reference["uid"] != nil:
+		mayBeReleased = r.endIsOld || r.live(claimOf(o)).isTerminating()
+	case r.end == nil && len(r.Targets) > 0 && reference["uid"] != nil, r.isUnreadable(claimOf(o)):
 		mayBeReleased = true
 		r.note("These stay bound to their old claims, which may still exist. "+releaseAdvice, r.name(k))
 	default:

@@ -7,10 +7,7 @@ import (
 )
 
 // Pulse tells work that moves from work that hangs, across all of its steps. As an io.Writer, it beats with each write.
-type Pulse struct {
-	moved   atomic.Bool
-	excused atomic.Int64
-}
+type Pulse struct{ moved atomic.Bool }
 
 type pulseKey struct{}
 
@@ -20,7 +17,7 @@ func WhileMoving(ctx context.Context, report func(done int64)) (context.Context,
 	p := &Pulse{}
 	p.Beat()
 	return context.WithValue(ctx, pulseKey{}, p), Start(0, time.Second, func(done int64) {
-		if p.moved.Swap(false) || p.excused.Add(-1) >= 0 {
+		if p.moved.Swap(false) {
 			report(done)
 		}
 	})
@@ -36,9 +33,6 @@ func PulseOf(ctx context.Context) *Pulse {
 
 // Beat says that the work has moved.
 func (p *Pulse) Beat() { p.moved.Store(true) }
-
-// Excuse sets how many seconds without a beat still count as moving.
-func (p *Pulse) Excuse(seconds int64) { p.excused.Store(seconds) }
 
 func (p *Pulse) Write(data []byte) (int, error) {
 	p.Beat()

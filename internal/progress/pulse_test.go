@@ -24,8 +24,6 @@ func TestWorkThatHangsFallsSilent(t *testing.T) {
 			time.Sleep(time.Second)
 		}
 		hang("slow work", 20)
-		PulseOf(ctx).Excuse(5)
-		hang("an excuse", 5)
 		PulseOf(t.Context()).Beat()
 		hang("other work", 0)
 	})

@@ -87,8 +87,14 @@ func TestAHungHostCostsLessThanTenSeconds(t *testing.T) {
 		if all := list(t.Context(), hosts); len(all.Problems) != 1 || !strings.Contains(all.Problems[0], "b are unknown") || time.Since(began) > 10*time.Second {
 			t.Errorf("after %s: %v", time.Since(began), all.Problems)
 		}
+		// Hosts of an earlier release send whole files.
 		began = time.Now()
-		err := (&Shelf{hosts: hosts}).Scan(t.Context(), "b", "", func(io.Reader) error { return nil })
+		err := (&Shelf{hosts: []host{hosts[0], hung}, Log: io.Discard}).Fetch(t.Context(), "b", []string{"x"}, t.TempDir())
+		if !errors.Is(err, errSilent) || time.Since(began) > 10*time.Second {
+			t.Errorf("after %s: %v", time.Since(began), err)
+		}
+		began = time.Now()
+		err = (&Shelf{hosts: hosts}).Scan(t.Context(), "b", "", func(io.Reader) error { return nil })
 		if !errors.Is(err, errSilent) || time.Since(began) > 10*time.Second {
 			t.Errorf("after %s: %v", time.Since(began), err)
 		}
@@ -96,12 +102,13 @@ func TestAHungHostCostsLessThanTenSeconds(t *testing.T) {
 }
 
 func TestTheReachIsThatOfAllHostsUpToTheirLastCommonGap(t *testing.T) {
-	all := list(t.Context(), []host{answering("a", true, `{"format": "etcd-backup-list/v1", "restorable": [
+	all := list(t.Context(), []host{answering("a", true, `{"format": "etcd-backup-list/v1", "time": "2026-03-01T12:00:00Z", "restorable": [
 		{"from": "2026-03-01T10:00:00Z", "to": "2026-03-01T11:59:58Z", "location": "a"},
 		{"from": "2026-03-01T07:30:00Z", "to": "2026-03-01T10:20:00Z", "location": "b"},
 		{"from": "2026-03-01T01:00:00Z", "to": "2026-03-01T07:00:00Z", "location": "b"}]}`, nil)})
 	var got strings.Builder
-	if err := all.Print(&got, time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)); err != nil || !strings.Contains(got.String(), "reaches back 4h30m") {
+	// The local clock is an hour ahead.
+	if err := all.Print(&got, time.Date(2026, 3, 1, 13, 0, 0, 0, time.UTC)); err != nil || !strings.Contains(got.String(), "reaches back 4h30m") {
 		t.Errorf("%v\n%s", err, &got)
 	}
 }

@@ -54,8 +54,8 @@ func (s *Shelf) List(ctx context.Context, _, _ time.Time) (all backupfile.List, 
 func (s *Shelf) Fetch(ctx context.Context, node string, locations []string, directory string) error {
 	read := func(from io.Reader) error { return backupfile.Receive(from, directory, s.Log) }
 	for some := range slices.Chunk(locations, filesPerExec) {
-		if err := s.stream(ctx, node, listTimeout, read, append([]string{"send-backups", "--"}, some...)...); err != nil {
-			return fmt.Errorf("%w; run the command again", err)
+		if err := s.stream(ctx, node, read, append([]string{"send-backups", "--"}, some...)...); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -68,14 +68,14 @@ func (s *Shelf) CanScan() bool {
 
 // Scan implements backupfile.Scanner.
 func (s *Shelf) Scan(ctx context.Context, node, request string, read func(io.Reader) error) error {
+	return s.stream(ctx, node, read, "send-changes", request)
+}
+
+func (s *Shelf) stream(ctx context.Context, node string, read func(io.Reader) error, arguments ...string) error {
 	timeout := hostTimeout
 	if len(s.hosts) == 1 {
 		timeout = listTimeout
 	}
-	return s.stream(ctx, node, timeout, read, "send-changes", request)
-}
-
-func (s *Shelf) stream(ctx context.Context, node string, timeout time.Duration, read func(io.Reader) error, arguments ...string) error {
 	i := slices.IndexFunc(s.hosts, func(h host) bool { return h.node == node })
 	if i < 0 {
 		return fmt.Errorf("node %q has no etcd pod", node)

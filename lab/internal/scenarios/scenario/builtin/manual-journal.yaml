@@ -41,6 +41,7 @@ steps:
       oc etcd history --namespace shop deployment/web --diff | tee -a log/journal.txt | grep -- '+ *- image: etcd:bad'
       oc etcd recover --namespace shop --at $$time deployment/web | oc replace -f -
       oc get -n shop deployment/web -o yaml | grep 'image: etcd:good'
+      if grep 'may not be current' log/journal.txt; then exit 1; fi
     within: 2m
 - run: {command: [oc, delete, namespace, shop, --ignore-not-found], within: 2m}
 - run:
@@ -102,6 +103,7 @@ steps:
       exec >>log/journal.txt 2>&1
       oc etcd deleted --since '1h ago' | tee deleted.txt
       read -r _ _ _ _ range _ time _ < <(sed -n '/namespaces.front/,$$p' deleted.txt | grep -m1 'oc etcd recover')
+      umask 077
       oc etcd recover --deletion $$range --since $$time --secrets > undo.yaml
     within: 2m
 - run:
@@ -111,9 +113,11 @@ steps:
     - |
       exec >>log/journal.txt 2>&1
       oc create -f undo.yaml || true
+      oc create -f undo.yaml || true
       oc get -f app.yaml
       oc get -n back configmap/uploads
       oc get -n shop pool/blue
+      rm undo.yaml
     within: 1m
 - run: {command: [oc, wait, etcd, cluster, --for=condition=EtcdJournalCurrent, --timeout=2m], within: 3m}
 - run:
