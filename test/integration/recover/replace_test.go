@@ -3,6 +3,9 @@
 package recover
 
 import (
+	"bytes"
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os/exec"
@@ -15,8 +18,12 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/database"
+	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
+	"github.com/openshift/cluster-etcd-operator/internal/objects"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 	"github.com/openshift/cluster-etcd-operator/test/integration/kube"
 	"github.com/openshift/cluster-etcd-operator/test/snapshottest"
 )
@@ -42,7 +49,8 @@ func (c *journaled) record() string {
 	must(c.t, c.Command(c.t.Context(), "etcdctl", "snapshot", "save", snapshot).Run())
 	contents, err := keyspace.Walk(c.t.Context(), snapshot, io.Discard, func(change database.Change) error {
 		if change.Revision > c.copied {
-			c.host.Put(string(change.Key), string(change.Value))
+			// A CRD stands in for openshift-apiserver, which stores image streams under another prefix.
+			c.host.Put(strings.Replace(string(change.Key), "/kubernetes.io/image.openshift.io/", "/openshift.io/", 1), string(change.Value))
 		}
 		return nil
 	})
@@ -57,6 +65,34 @@ func (c *journaled) plugin(line string) string {
 	return run(c.t, exec.CommandContext(c.t.Context(), plugin, append(strings.Fields(line), "--from", c.host.Directory)...))
 }
 
+func (c *journaled) List(context.Context, time.Time, time.Time) (backupfile.List, error) {
+	l := backup.List(backup.Config{Node: c.host.Node}, c.host.Directory)
+	l.Time = c.host.Now
+	return l, nil
+}
+
+func (c *journaled) Fetch(_ context.Context, _ string, locations []string, directory string) error {
+	var sent bytes.Buffer
+	return errors.Join(backupfile.Send(&sent, c.host.Directory, locations), backupfile.Receive(&sent, directory, io.Discard))
+}
+
+// recoverAt is `recover --at` without --from, so the journal counts as current.
+func (c *journaled) recoverAt(moment, namespace, targets string) string {
+	c.t.Helper()
+	c.record()
+	past, err := backupfile.OpenPast(c.t.Context(), "", backupfile.Options{Hosts: c})
+	must(c.t, err)
+	defer past.Close()
+	at, err := time.Parse(time.RFC3339, moment)
+	must(c.t, err)
+	request := objects.Request{Namespace: namespace}
+	request.Targets, err = objects.ParseTargets(strings.Fields(targets))
+	must(c.t, err)
+	var out strings.Builder
+	must(c.t, objects.RecoverAt(c.t.Context(), objects.Journal{Past: past, Log: c.t.Output()}, journal.Target{Time: at}, request, &out))
+	return out.String()
+}
+
 func (c *journaled) define(group, kind, scope string) {
 	c.oc(fmt.Sprintf(`{"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
 		"metadata": {"name": "%[1]ss.%[2]s", "annotations": {"api-approved.kubernetes.io": "unapproved"}},
@@ -65,8 +101,7 @@ func (c *journaled) define(group, kind, scope string) {
 		strings.ToLower(kind), group, kind, scope), "create -f -")
 }
 
-func TestNoDocumentedCommandHarmsALiveObject(t *testing.T) {
-	t.Parallel()
+func startJournaled(t *testing.T) *journaled {
 	cluster, err := kube.StartWith(t.Context(), kube.Options{
 		APIServerFlags: []string{"--etcd-prefix=kubernetes.io", "--etcd-compaction-interval=0"},
 		Controllers: []string{
@@ -75,11 +110,17 @@ func TestNoDocumentedCommandHarmsALiveObject(t *testing.T) {
 		},
 	})
 	if cluster != nil {
-		defer cluster.Stop()
+		t.Cleanup(func() { cluster.Stop() })
 	}
 	must(t, err)
 	c := &journaled{Cluster: cluster, t: t, host: snapshottest.NewHost(t, t.TempDir(), time.Now().Add(-time.Hour))}
 	c.host.BackUp()
+	return c
+}
+
+func TestNoDocumentedCommandHarmsALiveObject(t *testing.T) {
+	t.Parallel()
+	c := startJournaled(t)
 	c.define("operators.coreos.com", "Subscription", "Namespaced")
 	c.define("cdi.kubevirt.io", "DataVolume", "Namespaced")
 	c.define("snapshot.storage.k8s.io", "VolumeSnapshot", "Namespaced")
@@ -91,7 +132,7 @@ func TestNoDocumentedCommandHarmsALiveObject(t *testing.T) {
 	c.oc("", wait+"{.status.phase}=Bound pvc/data-db-0 pv/disk")
 	c.oc("", wait+"{.metadata.ownerReferences[0].name}=db pvc/data-db-0")
 	c.oc("", wait+"{.status.replicas}=1 deployment/checkout deployment/web statefulset/db")
-	good := "recover --at " + c.record()
+	good := c.record()
 
 	// What the cluster has done since must stay.
 	c.oc(`{"apiVersion": "v1", "kind": "Binding", "metadata": {"name": "bare"}, "target": {"name": "a"}}`, "create -n shop -f -")
@@ -119,8 +160,8 @@ func TestNoDocumentedCommandHarmsALiveObject(t *testing.T) {
 	}
 	c.oc("", "label mistake=yes"+files)
 	c.oc("", `patch pv/disk -p {"spec":{"persistentVolumeReclaimPolicy":"Delete"}}`)
-	for namespace, objects := range names {
-		c.oc(c.plugin(good+" --namespace="+namespace+objects), "replace -f -")
+	for namespace, targets := range names {
+		c.oc(c.recoverAt(good, namespace, targets), "replace -f -")
 	}
 	if diff := cmp.Diff(before, state()); diff != "" {
 		t.Errorf("(-before +after):\n%s", diff)
@@ -133,7 +174,7 @@ func TestNoDocumentedCommandHarmsALiveObject(t *testing.T) {
 
 	// A volume that hangs in Terminating keeps its claim and its protection. Once it is gone, it comes back to that claim.
 	c.oc("", "delete pv/disk --wait=false")
-	for _, command := range []string{good, "recover --before-deletion"} {
+	for _, command := range []string{"recover --at " + good, "recover --before-deletion"} {
 		got := c.oc(c.plugin(command+" pv/disk"), "replace -f - -o jsonpath={.spec.claimRef.uid},{.metadata.finalizers[0]}")
 		if want := c.oc("", "get -n shop pvc/data-db-0 -o jsonpath={.metadata.uid}") + ",kubernetes.io/pv-protection"; got != want {
 			t.Errorf("%s: got %s, want %s", command, got, want)
