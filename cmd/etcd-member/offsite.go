@@ -75,7 +75,7 @@ func listBackupsCommand() *cobra.Command {
 			own := backup.List(c, backups)
 			list := backupfile.Merge(own, copies)
 			if asJSON {
-				list.Segments, list.Scans = own.Segments, backupfile.ScanFormat
+				list.Segments, list.Scans, list.Time = own.Segments, backupfile.ScanFormat, c.Now().UTC()
 				return json.NewEncoder(os.Stdout).Encode(list)
 			}
 			return list.Print(os.Stdout, c.Now())
