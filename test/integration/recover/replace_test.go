@@ -200,3 +200,32 @@ func TestNoDocumentedCommandHarmsALiveObject(t *testing.T) {
 	c.oc("", "get volumesnapshotcontent/content-recovered")
 	c.oc("", "get -n shop"+names["shop"])
 }
+
+// It follows docs/recover.md, and names nothing.
+func TestAnApplicationThatWasDeletedByItsManifestComesBack(t *testing.T) {
+	t.Parallel()
+	c := startJournaled(t)
+	const manifests = " -f testdata/application.yaml -f testdata/definition.yaml"
+	c.oc("", "apply"+manifests)
+	c.oc("", "wait --for=condition=Established -f testdata/definition.yaml")
+	c.oc("apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: blue}\nspec: {size: 1}", "create -n default -f -")
+	c.oc("", "create configmap uploads -n back --from-literal=a=b")
+	before := withoutIdentity(t, c.oc("", "get -o json"+manifests))
+	c.record()
+	c.oc("", "delete --timeout=3m"+manifests)
+	// The journal's clock is an hour behind.
+	undo := c.plugin(regexp.MustCompile(`recover --deletion .*`).FindString(c.plugin("deleted --since 2h")))
+	for range 2 {
+		create := c.Command(t.Context(), "kubernetes", "kubectl", "create", "-f", "-")
+		create.Stdin = strings.NewReader(undo)
+		// The first run lacks the CRD, and the second finds the other objects.
+		said, _ := create.CombinedOutput()
+		t.Logf("%s", said)
+		c.oc("", "wait --for=condition=Established -f testdata/definition.yaml")
+	}
+	if diff := cmp.Diff(before, withoutIdentity(t, c.oc("", "get -o json"+manifests))); diff != "" {
+		t.Errorf("(-before +after):\n%s", diff)
+	}
+	c.wants("get -n default widget/blue -o jsonpath={.spec.size}", "1")
+	c.wants("get -n back configmap/uploads -o jsonpath={.data.a}", "b")
+}
