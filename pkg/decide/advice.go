@@ -1,6 +1,7 @@
 package decide
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -9,8 +10,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// Advise fits the remedy of a finding to the cluster (rule R9.7). It is the one filter through which conditions, events,
-// explain and preflight get advice that destroys something. About applies it to all findings that it returns.
+// Advise fits the remedy of a finding to the cluster (rule R9.7). It is the one place that chooses a remedy for
+// conditions, events, explain and preflight, and that allows advice to destroy something. About has applied it.
 func Advise(v *facts.View, f reason.Finding) reason.Finding {
 	f = membership.WithCause(v, f)
 	entry, _ := reason.Lookup(f.Reason)
@@ -24,7 +25,7 @@ func Advise(v *facts.View, f reason.Finding) reason.Finding {
 			f.Advice.As = reason.SingleNodeKeepsOneVoter
 		}
 	}
-	f = keepCordon(v, f)
+	f.Remedy = cmp.Or(f.Remedy, specificRemedy(v, f))
 	if entry.Destroys == 0 || f.Remedy != "" {
 		return f
 	}
@@ -45,25 +46,46 @@ func Advise(v *facts.View, f reason.Finding) reason.Finding {
 	return f
 }
 
-// keepCordon replaces the advice to uncordon a node that the Machine API or the machine config operator is draining.
-func keepCordon(v *facts.View, f reason.Finding) reason.Finding {
-	var node *facts.Node
+// specificRemedy is empty unless the facts show that the remedy in the table of Reasons would not help, or would harm.
+func specificRemedy(v *facts.View, f reason.Finding) string {
 	switch f.Reason {
 	case reason.NodeCordoned, reason.DrainsWaitForCordonedNode, reason.GuardWaitsForUncordon:
-		node = v.Node(facts.NodeName(f.Subject))
+		return keepCordon(v, v.Node(facts.NodeName(f.Subject)))
 	case reason.MachineHeldByCordonedNode, reason.InstallWaitsForVoter, reason.WaitingForDrainedVoter:
-		node = v.Node(facts.NodeName(f.Other))
+		return keepCordon(v, v.Node(facts.NodeName(f.Other)))
+	case reason.WaitingForReplacementVoter, reason.WaitingForNode:
+		if m := MachineWithoutNode(v); m != nil && !hasNoMachines(v) {
+			f.Remedy = reason.Finding{Subject: string(m.Name), Advice: reason.Advice{ClusterAPI: m.ClusterAPI}}.Fill(
+				"check why Machine {subject} has no node: `oc describe machines.machine.openshift.io {subject} -n openshift-machine-api`")
+		}
+		if f.Reason == reason.WaitingForReplacementVoter && v.Voters == 1 {
+			return f.Unblock() + "; back up etcd first, and do not remove the deletion hook: the Machine has the only copy of the data"
+		}
+		return f.Remedy
+	case reason.HookStrippedFromDeletingMachine:
+		if v.Voters == 1 {
+			return "back up etcd now: nothing blocks the drain, and the host has the only copy of the data"
+		}
+	case reason.DrainsWaitForGuardWithoutVote:
+		if m := facts.First(v.SortedMembers, func(m *facts.HostedMember) bool { return m.Learner && string(m.NodeName) == f.Subject }); m != nil {
+			return "see what learner " + m.Label() + " is waiting for; drains are allowed again once it is a voter"
+		}
 	}
-	if node == nil || !node.Cordoned || f.Remedy != "" {
-		return f
+	return ""
+}
+
+// keepCordon is the remedy for a node that the Machine API or the machine config operator is draining; else empty.
+func keepCordon(v *facts.View, node *facts.Node) string {
+	if node == nil || !node.Cordoned {
+		return ""
 	}
 	const follow = " finish; `oc etcd explain` says what it is waiting for"
 	if machine, _ := v.MachineOfNode(node); machine != nil && machine.Deleting && machine.Hook == facts.HookMissing {
-		f.Remedy = "let the deletion of Machine " + string(machine.Name) + follow
+		return "let the deletion of Machine " + string(machine.Name) + follow
 	} else if node.Updating {
-		f.Remedy = "let the update of node " + string(node.Name) + follow
+		return "let the update of node " + string(node.Name) + follow
 	}
-	return f
+	return ""
 }
 
 // namesClusterAPI reports whether a finding names a Machine of Cluster API. A migration is always described on the

@@ -110,6 +110,7 @@ func TestRemediesNameWhatHelps(t *testing.T) {
 		"systemctl restart kubelet":            all(world.Orphaned(world.C, time.Hour)),
 		"lower the desired number of replicas": all(world.Voter(world.D, world.E), world.Desired(5), world.Deleting(world.D, world.E)),
 		"raise the desired number of replicas": all(world.Voter(world.D), world.Learner(world.E)),
+		"check why Machine machine-d has no":   all(world.Deleting(world.C), world.NewMachine(world.D)),
 		"add a control-plane node":             all(world.NoMachineAPI(), world.Desired(5)),
 	} {
 		if got := decide.About(world.New(edits...)).Membership.Unblock(); !strings.Contains(got, want) {

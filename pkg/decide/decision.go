@@ -50,8 +50,8 @@ func (d *Decisions) underWay() reason.Finding {
 	return cmp.Or(d.Rollout.Busy(), d.Membership.Busy())
 }
 
-// advise fits the remedy of every finding to the cluster (rules R9.7, R12.7). Those about hooks and
-// defragmentation have one remedy for all clusters.
+// advise fits the remedy of every finding to the cluster (rules R9.7, R12.7). Those about defragmentation and
+// leadership have one remedy for all clusters.
 func (d *Decisions) advise(view *facts.View) {
 	fit := func(f *reason.Finding) { *f = Advise(view, *f) }
 	fit(&d.Membership.Finding)
@@ -61,7 +61,14 @@ func (d *Decisions) advise(view *facts.View) {
 	for i := range d.Membership.Warnings {
 		fit(&d.Membership.Warnings[i].Finding)
 	}
+	for i := range d.Hooks.Machines {
+		fit(&d.Hooks.Machines[i].Finding)
+	}
+	for i := range d.Hooks.Warnings {
+		fit(&d.Hooks.Warnings[i].Finding)
+	}
 	fit(&d.Rollout.Finding)
+	fit(&d.Rollout.Create.Finding)
 	fit(&d.Rollout.Restart.Finding)
 	for i := range d.Rollout.Install {
 		fit(&d.Rollout.Install[i].Finding)

@@ -23,5 +23,13 @@ func OfMachine(view *facts.View, v hook.Verdict) reason.Finding {
 	if other, _ := view.MachineOfNode(view.Node(cordoned)); other != nil && other.Deleting && other.Hook == facts.HookMissing {
 		why = reason.MachineHeldByOtherDrain
 	}
-	return keepCordon(view, reason.Finding{Reason: why, Subject: string(v.Machine), Other: string(cordoned)})
+	return Advise(view, reason.Finding{Reason: why, Subject: string(v.Machine), Other: string(cordoned)})
+}
+
+// MachineWithoutNode returns a Machine that could host a replacement and has no node yet, or nil.
+func MachineWithoutNode(v *facts.View) *facts.Machine {
+	return facts.First(v.SortedMachines, func(m *facts.Machine) bool {
+		hosts, _ := v.Hosting(m)
+		return !m.Deleting && m.NodeRef == "" && !hosts.Holds()
+	})
 }
