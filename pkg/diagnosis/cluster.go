@@ -42,8 +42,6 @@ type cluster struct {
 	members []*member
 	// dialled names members without a member list. A dead host has no status and no log that would have its ID.
 	dialled map[uint64]string
-	// view is what the gate is asked about.
-	view *facts.View
 	// reported are the operator's links that nothing contradicts.
 	reported []facts.Link
 	// timed says that the time of the gather is recorded.
@@ -127,7 +125,7 @@ func newCluster(e Evidence, seen *observe.Observation) *cluster {
 	for _, l := range c.Logs {
 		c.troubles = append(c.troubles, c.troublesIn(l)...)
 	}
-	c.makeView()
+	c.judgeLinks()
 	return c
 }
 

@@ -59,7 +59,7 @@ func (c *cluster) withChain(r *Report) string {
 		return w.String() + "; " + r.Summary
 	}
 	first, risk := r.Findings[0], ""
-	if len(c.voters(fails)) > 0 && !c.survivesOneMore() && !c.askedOnlyOne() {
+	if len(c.voters(fails)) > 0 && c.spareVoters() < 1 && !c.askedOnlyOne() {
 		risk = "one more failure loses quorum"
 	}
 	same := slices.Contains(first.Members, w.node)

@@ -15,23 +15,8 @@ const linksDegraded = "EtcdPeerLinksDegraded"
 // memberWeak is the code of the findings of weakMembers.
 const memberWeak = "MemberWeak"
 
-// makeView states the best case for the gate, so that a finding claims only what is proved: a member counts as healthy
-// unless it is known not to be, and a link works unless it is reported as broken and nothing contradicts that.
-func (c *cluster) makeView() {
-	s := &facts.Snapshot{MemberList: facts.True}
-	for _, m := range c.members {
-		member := facts.Member{
-			ID: facts.MemberID(m.ID), Name: m.name, Learner: m.Learner, Started: true, Health: facts.Healthy, Corrupt: facts.False,
-			Weakness: m.weakness,
-		}
-		if m.unhealthy {
-			member.Health = facts.Unhealthy
-		} else if m.status != nil && m.status.Leader == m.ID {
-			s.Leader = member.ID
-		}
-		s.Members = append(s.Members, member)
-	}
-	c.view = facts.NewView(s)
+// judgeLinks keeps the broken links that the operator reports, unless the evidence contradicts them.
+func (c *cluster) judgeLinks() {
 	// The operator cannot publish without quorum.
 	c.LinksStale = c.LinksStale || c.lostQuorum()
 	for _, l := range c.Links {
@@ -44,14 +29,7 @@ func (c *cluster) makeView() {
 				" is ignored, because "+why+".")
 			continue
 		}
-		s.Links = append(s.Links, l)
-	}
-	c.reported = slices.Clone(s.Links)
-	for _, t := range c.troubles {
-		from, to := c.memberOn(t.log.Member), c.memberOn(t.peer)
-		if t.breaksLink() && from != nil && to != nil && c.ofLink(t) && !c.reportsLink(t) {
-			s.Links = append(s.Links, facts.Link{From: facts.MemberID(from.ID), To: facts.MemberID(to.ID), Reaches: facts.False})
-		}
+		c.reported = append(c.reported, l)
 	}
 }
 
@@ -76,22 +54,24 @@ func (c *cluster) contradicts(m, peer *member) string {
 	return ""
 }
 
-// brokenLinks gives one finding for each pair of members that the operator reports. Links from logs have no FailedFor.
+// brokenLinks gives one finding for each pair of members that the operator reports.
 func brokenLinks(c *cluster) []Finding {
 	var found []Finding
 	cite := func(l facts.Link) Citation {
-		return c.cite(Source(c.LinksFrom), "%s to %s: %s", c.view.Member(l.From).Label(), c.view.Member(l.To).Label(), l.Error)
+		return c.cite(Source(c.LinksFrom), "%s to %s: %s", c.known.Member(l.From).Label(), c.known.Member(l.To).Label(), l.Error)
 	}
-	links := c.view.BrokenLinks()
+	withReported := *c.known.Snapshot
+	withReported.Links = c.reported
+	links := facts.NewView(&withReported).BrokenLinks()
 	for i, l := range links {
 		back := slices.IndexFunc(links, func(o facts.Link) bool { return o.From == l.To && o.To == l.From })
 		if 0 <= back && back < i {
 			continue
 		}
-		about := gate.AboutLink(c.view, l)
+		about := gate.AboutLink(c.known, l)
 		f := Finding{
 			Code: string(reason.PeerLinkBroken), Severity: Critical, Message: about.Message(), Remedy: about.Unblock() + c.caution(),
-			Members:  []string{c.view.Member(l.From).Name, c.view.Member(l.To).Name},
+			Members:  []string{c.nameOf(uint64(l.From)), c.nameOf(uint64(l.To))},
 			Evidence: []Citation{cite(l)},
 		}
 		if back > i {
@@ -127,19 +107,31 @@ func weakMembers(c *cluster) []Finding {
 	return found
 }
 
-// survivesOneMore reports whether the voters that answer are a quorum without one of them.
-func (c *cluster) survivesOneMore() bool {
-	fewer := *c.view
-	fewer.HealthyVoters--
-	return gate.HasQuorum(&fewer)
-}
-
-// bridges names the voters that the gate cannot spare because of a broken link. Like an eviction, an administrator
-// may act at any later time.
-func (c *cluster) bridges() []string {
-	var needed []string
-	for _, m := range c.view.SortedMembers {
-		if _, no := gate.Ask(c.view, gate.Budget, m); !m.Learner && no.Reason == reason.WaitingForPeerLink {
+// bridges names the voters that the gate cannot spare because of a broken link. It asks about the best case, in which
+// all works that is not known to fail. Like an eviction, an administrator may act at any later time.
+func (c *cluster) bridges() (needed []string) {
+	best := &facts.Snapshot{MemberList: facts.True, Links: slices.Clone(c.reported)}
+	for _, m := range c.members {
+		member := facts.Member{
+			ID: facts.MemberID(m.ID), Name: m.name, Learner: m.Learner, Started: true, Health: facts.Healthy, Corrupt: facts.False,
+			Weakness: m.weakness,
+		}
+		if m.unhealthy {
+			member.Health = facts.Unhealthy
+		} else if m.status != nil && m.status.Leader == m.ID {
+			best.Leader = member.ID
+		}
+		best.Members = append(best.Members, member)
+	}
+	for _, t := range c.troubles {
+		from, to := c.memberOn(t.log.Member), c.memberOn(t.peer)
+		if t.breaksLink() && from != nil && to != nil && c.ofLink(t) && !c.reportsLink(t) {
+			best.Links = append(best.Links, facts.Link{From: facts.MemberID(from.ID), To: facts.MemberID(to.ID), Reaches: facts.False})
+		}
+	}
+	view := facts.NewView(best)
+	for _, m := range view.SortedMembers {
+		if _, no := gate.Ask(view, gate.Budget, m); !m.Learner && no.Reason == reason.WaitingForPeerLink {
 			needed = append(needed, m.Name)
 		}
 	}
@@ -150,7 +142,7 @@ func (c *cluster) bridges() []string {
 // has too few ever to spare one.
 func (c *cluster) caution() string {
 	switch bridges := c.bridges(); {
-	case gate.SparesOne(c.view.Voters) && !c.survivesOneMore():
+	case gate.SparesOne(len(c.voters())) && c.spareVoters() < 1:
 		return ". Until more voters are healthy, do not restart, drain, defragment or remove one that is"
 	case len(bridges) > 0:
 		return ". Until the link works, do not restart, drain, defragment or remove " + and(bridges) + ", which etcd cannot spare"

@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -188,6 +187,11 @@ func CountQuorum(v *facts.View, probes []observe.Probe) (held facts.Fact, health
 	return held, healthy
 }
 
+// spareVoters is how many more voters may fail, if all are healthy that are not known to be otherwise.
+func (c *cluster) spareVoters() int {
+	return facts.Count(c.voters(), func(m *member) bool { return !m.unhealthy }) - facts.Quorum(len(c.voters()))
+}
+
 // lostQuorum reports whether so many voters fail that the others are no quorum, and nothing proves that there is one.
 func (c *cluster) lostQuorum() bool { return c.tooFewAnswer() && !c.provesQuorum() }
 
@@ -212,7 +216,7 @@ func (c *cluster) tooFewAnswer() bool {
 	// Without health checks, a host that is down only lacks its row in the status.
 	checked := slices.ContainsFunc(c.members, func(m *member) bool { return m.probe.Served != facts.Unknown })
 	leaderless := !checked && len(c.voters(answers)) == 0 && len(c.Statuses) > 0
-	return len(c.voters(fails)) > 0 && !c.askedOnlyOne() && (!gate.HasQuorum(c.view) || leaderless)
+	return len(c.voters(fails)) > 0 && !c.askedOnlyOne() && (c.spareVoters() < 0 || leaderless)
 }
 
 // quorumLostInLogs stands in where no member was asked: most logs, and two at least, end without a leader or with a crash.
@@ -272,7 +276,7 @@ func quorumLost(c *cluster) []Finding {
 			f.Message = "quorum is probably lost: no endpoint is healthy"
 		}
 	}
-	if c.listed && gate.HasQuorum(c.view) {
+	if c.listed && c.spareVoters() >= 0 {
 		f.Message = "quorum is probably lost: no member is known to be healthy"
 	}
 	if leaderless > 0 {
@@ -352,7 +356,7 @@ func membersDown(c *cluster) []Finding {
 		}
 		if c.askedOnlyOne() {
 			f.Remedy += ". Ask the other members too: only this one was checked"
-		} else if !c.survivesOneMore() {
+		} else if c.spareVoters() < 1 {
 			f.Message += "; one more failure loses quorum"
 		} else if bridges := c.bridges(); len(bridges) > 0 {
 			f.Message += "; with the broken link, etcd cannot spare " + and(bridges)

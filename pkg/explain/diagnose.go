@@ -89,7 +89,7 @@ var alarmNames = map[etcdclient.AlarmKind]string{etcdclient.AlarmNoSpace: "NOSPA
 func EvidenceOf(seen *observe.Observation) diagnosis.Evidence {
 	etcd, o := &seen.Etcd, &seen.Objects
 	e := diagnosis.Evidence{At: seen.Snapshot.ObservedAt, Sources: map[diagnosis.Source]diagnosis.Origin{}}
-	e.ClusterID = etcd.ClusterID
+	e.ClusterID, e.Alarms = etcd.ClusterID, alarmsOf(etcd)
 	for source, read := range map[diagnosis.Source]facts.Fact{
 		diagnosis.SourceMemberList: etcd.MemberList, diagnosis.SourceHealth: etcd.MemberList, diagnosis.SourceStatus: etcd.MemberList,
 		diagnosis.SourceAlarms: etcd.MemberList, diagnosis.SourceClusterOperator: o.ClusterOperator.Exists,
@@ -114,10 +114,14 @@ func EvidenceOf(seen *observe.Observation) diagnosis.Evidence {
 			e.Statuses = append(e.Statuses, row)
 		}
 	}
+	return e
+}
+
+func alarmsOf(etcd *observe.Etcd) (all []diagnosis.Alarm) {
 	for _, a := range etcd.Alarms {
 		if kind, known := alarmNames[a.Kind]; known {
-			e.Alarms = append(e.Alarms, diagnosis.Alarm{MemberID: uint64(a.Member), Kind: kind})
+			all = append(all, diagnosis.Alarm{MemberID: uint64(a.Member), Kind: kind})
 		}
 	}
-	return e
+	return all
 }

@@ -53,7 +53,7 @@ func Inspect(g *mustgather.Gathered) *Inspection {
 		// etcd could not be asked, so the operator's reading stands in. That is for the verdict: no decision rests on it.
 		defer func() { i.Observation = own }()
 		observeWith(reading)
-		evidence.Alarms, evidence.Sources = slices.Concat(evidence.Alarms, EvidenceOf(&i.Observation).Alarms), maps.Collect(maps.All(evidence.Sources))
+		evidence.Alarms, evidence.Sources = slices.Concat(evidence.Alarms, alarmsOf(&reading)), maps.Collect(maps.All(evidence.Sources))
 		for _, source := range []diagnosis.Source{diagnosis.SourceMemberList, diagnosis.SourceHealth, diagnosis.SourceAlarms} {
 			evidence.Sources[source] = diagnosis.Origin{File: "ConfigMap " + ConfigMap}
 		}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
@@ -91,8 +90,6 @@ var (
 
 	// lasting are the Reasons that rest on how long something has been so.
 	lasting = []reason.Reason{reason.RemovingDeadMember, reason.RemovingOrphanVoter, reason.RemovingOrphanLearner, reason.RemovingMemberWithoutData, reason.GuardOfLostVote, reason.LearnerStalled}
-	// waitsForHost are the Reasons for which a Machine that has no node yet is the one to check.
-	waitsForHost = []reason.Reason{reason.WaitingForReplacementVoter, reason.WaitingForNode}
 )
 
 // finding puts a finding into a sentence, with what is known besides.
@@ -103,7 +100,7 @@ func (b *builder) finding(f reason.Finding) Finding {
 		message = f.Subject + " has not started, so it counts as neither healthy nor dead"
 	case f.Reason == reason.WaitingForAPIServer:
 		message += b.apiServer(f.Other)
-	case slices.Contains(waitsForHost, f.Reason):
+	case f.Reason == reason.WaitingForReplacementVoter, f.Reason == reason.WaitingForNode:
 		message += b.replacement(f)
 	}
 	if b.Source == SourceDirectory && slices.Contains(lasting, f.Reason) {
@@ -136,18 +133,10 @@ func (b *builder) replacement(f reason.Finding) string {
 	if joins := decide.Joining(&b.Membership); joins.Reason != "" && f.Reason == reason.WaitingForReplacementVoter {
 		return "; " + b.finding(joins).String()
 	}
-	if m := b.withoutNode(); m != nil {
+	if m := decide.MachineWithoutNode(b.view); m != nil {
 		return strings.Join(append([]string{"; Machine " + string(m.Name) + " is " + cmp.Or(m.Phase, "of unknown phase") + " and has no node yet"}, b.machineTroubles(m.Name)...), "; ")
 	}
 	return ""
-}
-
-// withoutNode is a Machine that could host a replacement and has no node; nil when there is none.
-func (b *builder) withoutNode() *facts.Machine {
-	return facts.First(b.view.SortedMachines, func(m *facts.Machine) bool {
-		hosts, _ := b.view.Hosting(m)
-		return !m.Deleting && m.NodeRef == "" && !hosts.Holds()
-	})
 }
 
 // unread says why parts were not read, each cause once. It skips Machines if there is no Machine API.
@@ -209,72 +198,6 @@ func (b *builder) unstarted(f reason.Finding) bool {
 	return (f.Reason == reason.MemberHealthUnknown || f.Reason == reason.MachineNotDeleting) && m != nil && !m.Started && !m.Learner
 }
 
-// unblock says what a person can do about a finding, in the order in which it should be tried.
-func (b *builder) unblock(f reason.Finding) string {
-	if b.explainedByRestore(f) {
-		return waitForRestore
-	}
-	if joins := decide.Joining(&b.Membership); joins.Reason != "" && f.Reason == reason.WaitingForReplacementVoter {
-		return b.unblock(joins)
-	}
-	what, m := b.careful(f), b.withoutNode()
-	switch {
-	case m != nil && slices.Contains(waitsForHost, f.Reason):
-		what = reason.Finding{Subject: string(m.Name), Advice: reason.Advice{ClusterAPI: m.ClusterAPI}}.Fill(
-			"check why Machine {subject} has no node: `oc describe machines.machine.openshift.io {subject} -n openshift-machine-api`")
-		if failed := decide.MayDestroy(b.view, reason.LosesMachine, string(m.Name)); m.Phase == "Failed" && failed.Kind != "" {
-			what += "; to make room for another Machine, " + failed.Instruction()
-		}
-	case f.Reason == reason.HookStrippedFromDeletingMachine && b.quorum.Held.Fails():
-		what = b.quorum.Unblock
-	case f.Reason == reason.HookStrippedFromDeletingMachine && b.view.Voters == 1:
-		what = "back up etcd now: nothing blocks the drain, and the host has the only copy of the data"
-	}
-	if f.Reason == reason.WaitingForReplacementVoter && b.view.Voters == 1 {
-		what += "; back up etcd first, and do not remove the deletion hook: the Machine has the only copy of the data"
-	}
-	if instead := b.ofGuard(f); instead != "" {
-		what = instead
-	}
-	if b.Source == SourceDirectory && len(b.unreadOf(f)) > 0 {
-		const add = "add the missing files to the directory"
-		if what == reason.Nothing {
-			return add
-		}
-		return add + "; if the cluster itself has the problem, " + what
-	}
-	return what
-}
-
-// ofGuard is the remedy where a finding is about a guard that is not there, or that belongs to a learner; else empty.
-func (b *builder) ofGuard(f reason.Finding) string {
-	node := f.Subject
-	switch f.Reason {
-	case reason.DrainsWaitForGuardWithoutVote:
-		for _, m := range b.view.SortedMembers {
-			if m.Learner && string(m.NodeName) == node {
-				return "see what learner " + m.Label() + " is waiting for; drains are allowed again once it is a voter"
-			}
-		}
-		return ""
-	case reason.WaitingForGuard:
-		node = f.Other
-	case reason.DrainsWaitForGuard:
-	default:
-		return ""
-	}
-	i := slices.IndexFunc(b.Guard.Pods, func(p guard.Pod) bool { return string(p.Node) == node })
-	switch {
-	case i < 0 || !b.view.GuardList.Holds() || b.guardOn(facts.NodeName(node)) != nil:
-		return ""
-	case b.Guard.Pods[i].Action == guard.PodCreate:
-		return "wait; the operator creates the guard pod next"
-	case b.Guard.Pods[i].Refused == guard.PodCreate:
-		return b.unblock(b.Guard.Pods[i].Finding)
-	}
-	return ""
-}
-
 // mayComeFirst says which changes that would come before the chosen one are refused only because something was not read.
 func (b *builder) mayComeFirst() []string {
 	order := map[string]int{"UpdatePeerURL": -1, "RemoveMember": 0, "PromoteLearner": 1, "AddLearner": 2}
@@ -320,65 +243,6 @@ func (b *builder) quorumHeld() Quorum {
 	}
 	return Quorum{facts.False, Finding{rule, quorumLost, message}, fmt.Sprintf(
 		"%sbring hosts back until %d of %d voters answer, and %s; if those hosts are lost for good, run quorum-restore.sh on a surviving one, or cluster-restore.sh with a backup (docs/restore.md)", work, need, v.Voters, keepAll)}
-}
-
-// careful is the remedy that decide.Advise allows, with what to do first: restore quorum, or wait for the work on the member's
-// node, since a restart is not a death (rules R6.1 and R8.2).
-func (b *builder) careful(f reason.Finding) string {
-	f = decide.Advise(b.view, f)
-	if b.Diagnosis != nil && b.Diagnosis.Has(diagnosis.SplitBrain, diagnosis.RevisionsDiffer, diagnosis.MemberRestarting) {
-		// The evidence shows more than the facts of one pass: the member may have the only good data, or be back soon.
-		f.Advice.Destroy = reason.Target{}
-	}
-	if kind := f.Advice.Destroy.Kind; b.StockOperator && (kind == reason.TargetMember || kind == reason.TargetData) {
-		// These steps count on this operator to clear the data directory and to add the member again.
-		f.Advice.Destroy = reason.Target{}
-	}
-	if b.StockOperator && b.Diagnosis != nil && f.Reason == reason.MemberOutOfSpace {
-		// The stock operator's hosts do not compact.
-		return "follow the finding " + diagnosis.AlarmRaised
-	}
-	entry, _ := reason.Lookup(f.Reason)
-	if entry.Destroys == 0 || f.Remedy != "" {
-		return f.Unblock()
-	}
-	if b.quorum.Held.Fails() || b.quorum.Held == facts.Unknown && b.view.MemberList.Holds() {
-		return b.quorum.Unblock
-	}
-	member := b.labelled(f.Subject)
-	if entry.DestroysOther {
-		member = b.labelled(f.Other)
-	}
-	if member != nil && !member.IsHealthy() {
-		if first := b.underWork(member.NodeName); first != "" {
-			return first + "; if the member is still down after that, " + f.Unblock()
-		}
-	}
-	return f.Unblock()
-}
-
-// underWork says what is done on a node that restarts its member, and to wait for it; nothing when nothing is.
-func (b *builder) underWork(name facts.NodeName) string {
-	if !b.etcdUnread() {
-		for _, s := range b.Objects.Etcd.Value.Status.NodeStatuses {
-			switch {
-			case s.NodeName != string(name) || s.TargetRevision == 0:
-			case s.TargetRevision == s.LastFailedRevision:
-				return fmt.Sprintf("revision %d fails to install on node %s (see ROLLOUT): fix that first", s.TargetRevision, name)
-			default:
-				return fmt.Sprintf("revision %d is being installed on node %s, which restarts its member: wait for that first", s.TargetRevision, name)
-			}
-		}
-	}
-	for _, t := range observe.Troubles(b.Objects.Pods.Items) {
-		if !t.Guard && t.Node == name {
-			return fmt.Sprintf("pod %s is not running (see MEMBERS): fix that first", t.Pod)
-		}
-	}
-	if node := b.view.Node(name); node != nil && node.Present.Holds() && node.Cordoned {
-		return fmt.Sprintf("node %s is cordoned for maintenance: wait for that first", name)
-	}
-	return ""
 }
 
 // unbreakable splits a text where a line may end: between words, but not within a command, so that it can be pasted.
