@@ -9,6 +9,8 @@
 #   Fails unless the running cluster, or a new gather NAME, has a risk with that code. Runs the commands of its remedy. Needs jq.
 # lab-gather gone CODE [NAME]
 #   Fails if it has such a risk, or if explain cannot tell.
+# lab-gather says PATTERN
+#   Fails unless the first line of explain matches, for the running cluster and for a gather. log/first-lines.txt has both.
 # lab-gather healthy
 #   Fails unless explain finds the running cluster healthy.
 set -u
@@ -39,7 +41,9 @@ objects() {
   list '' operator.openshift.io/v1 etcds kubeapiservers
   list '' config.openshift.io/v1 clusteroperators clusterversions infrastructures networks
   list '' core/v1 nodes
-  list openshift-etcd core/v1 pods configmaps secrets
+  list '' certificates.k8s.io/v1 certificatesigningrequests
+  list openshift-machine-api core/v1 events
+  list openshift-etcd core/v1 pods configmaps secrets events
   sed -i -E 's/^( +[^ ]+\.key): .*/\1: ""/' namespaces/openshift-etcd/core/secrets.yaml
   list openshift-etcd policy/v1 poddisruptionbudgets
   list openshift-machine-api machine.openshift.io/v1beta1 machines
@@ -129,9 +133,13 @@ follow() {
   done < <(grep -o '`[^`]*`' <<<"$remedy" | tr -d '`')
 }
 
+first_line() { oc-etcd explain "${@:2}" | sed -n 1p | tee /dev/stderr | grep -E -e "$1" >>log/first-lines.txt; }
+
+says() { first_line "$1" && take says && first_line "$1" --from-dir "$gathers/says"; }
+
 healthy() { oc etcd explain --exit-code; }
 
 case ${1:-} in
-take | during | expect | follow | gone | healthy) "$@" ;;
+take | during | expect | follow | gone | says | healthy) "$@" ;;
 *) sed -n '2,13s/^# //p' "$0" >&2 && exit 2 ;;
 esac

@@ -713,6 +713,13 @@
   - function: pkg/explain.Inspection.diagnose
     begin: e.Logs = nil
   breaks: want "AtRisk FrequentElections"
+- scenario: stalled-at-each-link
+  rule: R9.1
+  about: the diagnosis ignores events
+  changes:
+  - function: pkg/explain.Inspection.diagnose
+    begin: e.Remarks = nil
+  breaks: has no instance
 - scenario: gathers-of-normal-work
   rule: R9.1
   about: the diagnosis takes a healthy member to be down

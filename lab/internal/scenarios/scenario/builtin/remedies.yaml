@@ -63,7 +63,16 @@ steps:
         {type: OtherDegraded, status: "True", reason: Test, message: broken, lastTransitionTime: "$$(date -u -d '1 hour ago' +%FT%TZ)"}]}}
       END
 - run: {command: [lab-gather, follow, EtcdCondition], within: 2m}
-- run: {command: [lab-gather, follow, ClusterOperatorCondition], within: 2m}
+# The ClusterOperator's copy has a finding of its own only where the etcd resource is not read.
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      oc get co etcd -o yaml | oc etcd explain --from-dir - -o json |
+        jq -er 'first(.diagnosis.findings[] | select(.code == "ClusterOperatorCondition")).remedy | split("`")[1]' >remedy
+      bash remedy >>log/remedies.txt
+    within: 2m
 - run:
     command: [bash, -c, 'kubectl get etcd cluster -o json | jq ''del(.status.conditions[] | select(.type == "OtherDegraded"))'' | kubectl replace --subresource=status -f -']
 - run: {command: [lab-gather, healthy], within: 3m}
