@@ -32,7 +32,7 @@ var kinds = [][2]string{
 	{"PeerLinkBroken", "the operator reports that [one member cannot connect to another](troubleshooting.md#a-link-between-members-is-broken)"},
 	{memberWeak, "the operator reports that [a member cannot carry the quorum](troubleshooting.md#a-member-cannot-carry-the-quorum)"},
 	{"Crashed", "etcd is down after a fatal line or a termination message that no other code is for"},
-	{"NotRestarted", "etcd's log ends with a shutdown, five minutes or more before the date of its sosreport"},
+	{"NotRestarted", "etcd's log ends with a shutdown, five minutes or more before the date of its sosreport; or without one 30 minutes before, and the kubelet logs an error"},
 	{"ContainerWaiting", "a container cannot start, or has been starting for 30 minutes"},
 	{"OOMKilled", "in the last hour, or in the last day after 3 restarts"},
 	{"CrashLoop", "a container keeps crashing"},

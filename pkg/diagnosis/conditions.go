@@ -132,10 +132,13 @@ var (
 		`^(Comparison|Explanation|Leader|OffsiteBackup|OperatorDeployment)Controller|ControllerProgressing$`)
 	// filler matches what the stock operator says before a node's reason, and of the members that are healthy.
 	filler    = regexp.MustCompile(`The master nodes not ready: | since [\d :-]+ \+0000 UTC|\{Member:[^{}]*Healthy:true[^{}]*\} ?`)
-	namesNode = regexp.MustCompile(`(?:\bnodes? "|\bnode/|\b(?:on|for) node:? "?)([a-z0-9][a-z0-9.-]*[a-z0-9])|, ([a-z0-9.-]+) is unhealthy`)
+	namesNode = regexp.MustCompile(`(?:\bnodes? "|\bnode/|\b[Nn]ode:? "?)([a-z0-9][a-z0-9.-]*[a-z0-9])|, ([a-z0-9.-]+) is unhealthy|` +
+		`\b[Pp]ods?(?: "|/)(?:etcd-(?:guard-)?|installer-\d+-(?:retry-\d+-)?)([a-z0-9][a-z0-9.-]*[a-z0-9])`)
 	// namesSecret matches the certificates of a node, and notNode the addresses and CA bundles that would pass for its name.
 	namesSecret = regexp.MustCompile(`\betcd-(?:peer|serving-metrics|serving)-([a-z0-9][a-z0-9.-]*[a-z0-9])`)
 	notNode     = regexp.MustCompile(`\b\d+(\.\d+){3}\b|\b[0-9a-f]+:[0-9a-f]*:|\betcd-(peer-client|serving)-ca\b|\.(crt|key)\b`)
+	// notNodeName matches counts, and what follows "etcd-" in the names of pods that belong to no node.
+	notNodeName = regexp.MustCompile(`^(\d+$|(operator|backup|quorum|host|files|offsite)-)`)
 	noClient    = regexp.MustCompile(`cached client|etcd client|create client|(dial|connect).*:2379|` +
 		`(?i:member ?list|(list|get|retriev)[a-z ]*member).*(deadline exceeded|timeout|timed out)`)
 )
@@ -194,7 +197,7 @@ func (c *cluster) nodesIn(message string) (nodes []string) {
 	}
 	for _, match := range namesNode.FindAllStringSubmatch(text, -1) {
 		// A plain word is more likely prose than a name.
-		if name := match[1] + match[2]; strings.ContainsAny(match[0], `",-.0123456789`) {
+		if name := match[1] + match[2] + match[3]; strings.ContainsAny(match[0], `",-.0123456789`) && !notNodeName.MatchString(name) {
 			nodes = append(nodes, name)
 		}
 	}
@@ -242,6 +245,8 @@ func (c *cluster) compare(k condition, f *Finding) {
 		f.Message = "the operator cannot reach etcd, although all members answer"
 		f.Remedy = "change no member. Check the pod network, NetworkPolicies and firewalls from openshift-etcd-operator to TCP port 2379 " +
 			"of the control-plane nodes, and the operator's client certificate; " + readOperatorLog
+	case k.kind == "NodeControllerDegraded" && len(k.nodes) > 0:
+		f.Remedy = checkNode(k.nodes[0])
 	case allAnswer && k.kind == "EtcdMembersDegraded":
 		f.Message += ", although all voters answer now"
 	}

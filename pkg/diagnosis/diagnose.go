@@ -144,21 +144,34 @@ func quote(text string) string {
 	return `"` + shorten(strings.Join(strings.Fields(text), " "), maxInMessage) + `"`
 }
 
-// afterthought matches the sentences after an error, which mostly give advice.
-var afterthought = regexp.MustCompile(`^(.{40,}?)\. [A-Z](?:[^:]|:\S)*$`)
+var (
+	// afterthought matches the sentences after an error, which mostly give advice.
+	afterthought = regexp.MustCompile(`^(.{40,}?)\. [A-Z](?:[^:]|:\S)*$`)
+	// wrapper matches what a caller puts before an error, if that is only plain words.
+	wrapper = regexp.MustCompile(`(?i)(^|: |\.\.\.)(?:\w+ )?(?:failed|unable|error|could not)[\w ]*: (.{20})`)
+)
 
-// shorten keeps both ends of a long text, and more of its end, since a chain of errors ends with its cause.
+// shorten drops what wraps an error. If that is not enough it keeps both ends, and more of the end, which has the cause.
 func shorten(text string, limit int) string {
 	if utf8.RuneCountInString(text) > limit {
 		text = afterthought.ReplaceAllString(text, "$1...")
+	}
+	for utf8.RuneCountInString(text) > limit && wrapper.MatchString(text) {
+		at := wrapper.FindStringSubmatchIndex(text)
+		text = strings.TrimSuffix(text[:at[3]], "...") + "..." + text[at[4]:]
 	}
 	runes := []rune(text)
 	if len(runes) <= limit {
 		return text
 	}
-	head := string(runes[:limit/3])
+	// A long first word is often the code of the error.
+	head := string(runes[:min(max(limit/3, slices.Index(runes, ' ')+1), 2*limit/3)])
 	head = head[:strings.LastIndexByte(head, ' ')+1] + "..."
-	return head + string(runes[len(runes)-limit+utf8.RuneCountInString(head):])
+	tail := string(runes[len(runes)-limit+utf8.RuneCountInString(head)-1:])
+	if partial, rest, _ := strings.Cut(tail, " "); len(partial) < len(rest)/2 {
+		return head + rest
+	}
+	return head + string([]rune(tail)[1:])
 }
 
 func distinct(all []string) []string { return slices.Compact(slices.Sorted(slices.Values(all))) }

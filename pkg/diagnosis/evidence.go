@@ -106,6 +106,9 @@ type Remark struct {
 	At                 time.Time
 }
 
+// Paused is the Text of the Remark about a MachineConfigPool that is paused.
+const Paused = "spec.paused is true"
+
 // Host is the time of a sosreport and the last error of the kubelet in it, as far as they are known.
 type Host struct {
 	At      time.Time

@@ -115,7 +115,13 @@ func stoppedAt(l *Log) time.Time {
 // notRestarted finds hosts on which etcd was stopped well before their sosreport was made.
 func notRestarted(c *cluster) (found []Finding) {
 	for _, l := range c.Logs {
-		at := stoppedAt(l)
+		at, how := stoppedAt(l), " was stopped "
+		// A power cut or a kill logs nothing. An etcd that runs logs the API server's compactions, every five minutes.
+		// A log that seems to be years old is from the journal, which shows no year.
+		silence := l.Host.At.Sub(l.To)
+		if at.IsZero() && l.Host.Kubelet.Text != "" && silence > restartTimeout && silence < 365*24*time.Hour && c.exitOf(l.Member) == nil {
+			at, how = l.To, " last logged "
+		}
 		// The abbreviation of a time zone is ambiguous, so a local date is not known.
 		undated := l.Host.At.IsZero() && l.Host.Kubelet.Text != ""
 		if at.IsZero() || !undated && l.Host.At.Sub(at) < 5*time.Minute || c.works(l.Member) {
@@ -123,8 +129,8 @@ func notRestarted(c *cluster) (found []Finding) {
 		}
 		f := Finding{
 			Code: "NotRestarted", Severity: Critical, Members: []string{l.Member}, Remedy: c.logsOf(l.Member, "etcd") + ". " + keepData,
-			Message:  "etcd on " + l.Member + " was stopped " + age(l.Host.At.Sub(at)) + " ago",
-			Evidence: []Citation{{l.File, "it ends with a shutdown at " + stamp(at) + ", and the host's date is " + stamp(l.Host.At)}},
+			Message:  "etcd on " + l.Member + how + age(l.Host.At.Sub(at)) + " ago",
+			Evidence: []Citation{{l.File, "it ends at " + stamp(at) + ", and the host's date is " + stamp(l.Host.At)}},
 		}
 		if undated {
 			f.Severity, f.Message = Warning, "etcd on "+l.Member+" was stopped at "+stamp(at)

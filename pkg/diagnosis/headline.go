@@ -16,10 +16,13 @@ const maxHeadline, minQuote = 160, 60
 
 // needless matches what a reader can do without: most of a hash, the domain of a host, and what clouds, gRPC and drains add.
 var needless = regexp.MustCompile(`([0-9a-f]{6})[0-9a-f]{26,}|(-\d+)(?:\.[a-z][a-z0-9-]*){2,}|` +
-	`(?i:,? (?:status code: \d+, )?request ?id: [\w-]+)|rpc error: code = \w+ desc = |\(will retry after \w+\): `)
+	`(?i:,? (?:status code: \d+, )?request ?id: [\w-]+)|rpc error: code = \w+ desc = |\(will retry after \w+\): | ?: exit status 1\b`)
+
+// clusterPrefix matches what the names of a cluster's Machines, and often of its nodes, begin with.
+var clusterPrefix = regexp.MustCompile(` ([a-z0-9-]{6,}-)(?:master|control-plane)-`)
 
 // Headline returns the verdict and the summary as one printable line of at most 160 characters. It gives up the clauses
-// after the cause first, then the middle of a chain, and then the middle of a quotation.
+// after the cause first, then the cluster's name, the middle of a chain, and the middle of a quotation.
 func (r *Report) Headline() string {
 	line := facts.Printable(r.Verdict.String()+": "+r.Summary, math.MaxInt, "")
 	excess := func() int { return utf8.RuneCountInString(line) - maxHeadline }
@@ -35,6 +38,8 @@ func (r *Report) Headline() string {
 			line = line[:clause]
 		case length-excess() >= minQuote && (len(links) <= 2 || excess() < length/4):
 			line = lead + `"` + shorten(quoted, length-excess()-1) + `"`
+		case clusterPrefix.MatchString(links[0]):
+			line = strings.ReplaceAll(line, clusterPrefix.FindStringSubmatch(links[0])[1], "...")
 		case len(links) > 2:
 			links[2] = "... " + links[2]
 			line = strings.Join(slices.Delete(links, 1, 2), " -> ") + line[len(lead):]
@@ -78,6 +83,8 @@ func (c *cluster) withChain(r *Report) string {
 		return words("; ", w.String(), risk)
 	case !r.Grave() && w.Chain[0] != upgradeLink:
 		return w.String() + "; see also " + cmp.Or(first.Subject, first.Code)
+	case w.Overdue && w.Chain[0] != upgradeLink:
+		return r.Summary + "; also " + Wait{Chain: w.Chain[:1], Age: w.Age}.String()
 	}
 	return r.Summary
 }

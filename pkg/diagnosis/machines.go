@@ -48,13 +48,16 @@ func (c *cluster) followDeletion(m *facts.Machine) *Wait {
 		return c.followHook(m)
 	case byHook("preDrain") != nil:
 		return byHook("preDrain")
-	case drained.Status == corev1.ConditionTrue:
+	case drained.Status == corev1.ConditionTrue, strings.Contains(strings.ToLower(remark.Text), "to delete machine"):
 	case cordoned != nil:
 		return c.followUpdate(cordoned).behind("its drain waits for another")
 	case drained.Message != "":
 		return c.followDrain(node, Citation{"Machine " + name, drained.Message})
 	case c.node(node) != nil && (!m.ClusterAPI || c.followGuard(node) != nil):
 		return c.followDrain(node, remark)
+	}
+	if left := c.Machines[name].Finalizers; len(left) > 0 && !m.ClusterAPI && !slices.Contains(left, machinev1beta1.MachineFinalizer) {
+		return endsAt("finalizer "+left[0]+" holds it", "find out why the owner of that finalizer does not remove it")
 	}
 	link := "its instance is not gone"
 	if n := c.node(node); n != nil && len(n.Status.VolumesAttached) > 0 {
@@ -104,7 +107,7 @@ func (c *cluster) followMachineSet() *Wait {
 		c.remark("ControlPlaneMachineSet", "cluster", c.At))
 }
 
-// followNewMachine follows a Machine without a Node to its instance or its CSR.
+// followNewMachine follows a Machine that has failed, or has no Node, to its instance or its CSR.
 func (c *cluster) followNewMachine(m *facts.Machine, role string) *Wait {
 	object, link := c.Machines[string(m.Name)], role+" "+string(m.Name)
 	remark := c.remark("Machine", object.Name, object.CreationTimestamp.Time)
@@ -114,12 +117,16 @@ func (c *cluster) followNewMachine(m *facts.Machine, role string) *Wait {
 		if facts.Count(c.known.SortedMachines, func(o *facts.Machine) bool { return !o.Deleting && o.Phase != "Failed" }) >= cmp.Or(c.desired(), 3) {
 			w.Remedy = "add no Machine: there are enough without this one. So that no other fails alike, " + describeMachine(m)
 		}
-		w.Overdue = true
+		if m.NodeRef != "" {
+			w.Remedy = "find out what has become of its instance, and " + c.fill("see {repair}", "")
+		}
+		w.Overdue, w.node = true, string(m.NodeRef)
 		return w
 	case "", "Pending", "Provisioning":
 		return endsAt(link+" has no instance", describeMachine(m), remark, c.machineSays(m))
 	}
-	link += " has no Node"
+	// Why there was no instance at first says nothing about the Node.
+	link, remark = link+" has no Node", c.remark("Machine", object.Name, instanceCondition(object).LastTransitionTime.Add(time.Second))
 	const readConsole = "its instance exists. Read its console, and check that it reaches ports 22623 and 6443 of the API"
 	own := facts.Find(c.PendingCSRs, func(csr CSR) bool {
 		return csr.Node == object.Name || slices.ContainsFunc(object.Status.Addresses, func(a corev1.NodeAddress) bool { return a.Address == csr.Node })
@@ -146,6 +153,10 @@ func (c *cluster) machineSays(m *facts.Machine) Citation {
 	failed := facts.First(provider.Conditions, func(k metav1.Condition) bool {
 		return k.Status == metav1.ConditionFalse || strings.HasSuffix(k.Reason, "Failed")
 	})
-	missing := facts.First(status.Conditions, func(k machinev1beta1.Condition) bool { return k.Type == machinev1beta1.InstanceExistsCondition })
+	missing := instanceCondition(c.Machines[string(m.Name)])
 	return Citation{"Machine " + string(m.Name), cmp.Or(ptr.Deref(status.ErrorMessage, ""), failed.Message, missing.Message)}
+}
+
+func instanceCondition(m machinev1beta1.Machine) machinev1beta1.Condition {
+	return facts.First(m.Status.Conditions, func(k machinev1beta1.Condition) bool { return k.Type == machinev1beta1.InstanceExistsCondition })
 }

@@ -284,6 +284,9 @@ func quorumLost(c *cluster) []Finding {
 	}
 	if away := slices.DeleteFunc(failing, func(m *member) bool { return c.notReady(m.node) == nil }); len(away) > 0 {
 		f.Message += "; NotReady: " + and(names(away))
+		if said := c.notReady(away[0].node).Message; said != "" {
+			f.Message += ": " + quote(said)
+		}
 	}
 	return []Finding{f}
 }
@@ -309,7 +312,7 @@ func (c *cluster) whyDown(m *member) []Citation {
 
 // peersMissNothing reports whether a member's pod is ready, and no log has had a line about it in the last minutes.
 func (c *cluster) peersMissNothing(m *member) bool {
-	return observe.PodReady(c.podOn(m.node)).Holds() && c.read(SourceLogs) && !slices.ContainsFunc(c.Logs, func(l *Log) bool {
+	return observe.PodReady(c.podOn(m.node)).Holds() && c.node(m.node) != nil && c.read(SourceLogs) && !slices.ContainsFunc(c.Logs, func(l *Log) bool {
 		return l.last("", m.ID).After(c.At.Add(-c.Took - 5*time.Minute))
 	})
 }

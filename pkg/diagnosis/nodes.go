@@ -139,6 +139,10 @@ func (c *cluster) owner(node string) string {
 	return "Node " + node
 }
 
+func checkNode(node string) string {
+	return "check the host and its kubelet: `oc describe node " + argument(node) + "`"
+}
+
 func nodeConditions(c *cluster) []Finding {
 	var found []Finding
 	pressures := []corev1.NodeConditionType{corev1.NodeDiskPressure, corev1.NodeMemoryPressure, corev1.NodePIDPressure}
@@ -146,7 +150,7 @@ func nodeConditions(c *cluster) []Finding {
 		n := &c.Nodes[i]
 		for _, k := range n.Status.Conditions {
 			f := Finding{
-				Severity: Warning, Members: []string{n.Name}, Remedy: "check the host and its kubelet: `oc describe node " + argument(n.Name) + "`",
+				Severity: Warning, Members: []string{n.Name}, Remedy: checkNode(n.Name),
 				Evidence: []Citation{c.cite(SourceNodes, "%s",
 					words(": ", n.Name, fmt.Sprintf("%s=%s%s", k.Type, k.Status, since(k.LastTransitionTime.Time)), k.Message))},
 			}

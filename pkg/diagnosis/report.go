@@ -82,6 +82,17 @@ type Wait struct {
 	node string
 }
 
+// State is Overdue or Ongoing; or Waiting if the input shows when it began, but not what time it is.
+func (w Wait) State() string {
+	switch {
+	case w.Overdue:
+		return "Overdue"
+	case w.Age == "" && !w.Since.IsZero():
+		return "Waiting"
+	}
+	return "Ongoing"
+}
+
 // String returns the chain as one line.
 func (w Wait) String() string {
 	links := slices.Clone(w.Chain)

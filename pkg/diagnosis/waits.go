@@ -25,6 +25,7 @@ const (
 	// upgradeTimeout is how long an upgrade of the control plane may take. Any other operation has restartTimeout.
 	upgradeTimeout = 3 * time.Hour
 	upgradeLink    = "upgrade unfinished"
+	fixUpgrade     = "let the upgrade go on, and fix what this reports; see `oc adm upgrade` and `oc get co,mcp`"
 	// onlySymptoms are the findings that a chain passes on its way to a cause.
 	onlySymptoms = "MemberDown NodeNotReady LearnerStuck TooFewMembers TooManyControlPlaneNodes CrashLoop Restarted " +
 		"EtcdCondition ClusterOperatorCondition"
@@ -98,7 +99,11 @@ func (c *cluster) waits() (all []Wait) {
 	}
 	for _, m := range c.known.SortedMachines {
 		followed := slices.ContainsFunc(all, func(w Wait) bool { return mentions(w.String(), string(m.Name)) })
-		if !followed && !m.Deleting && m.NodeRef == "" && !c.machineVotes(m) && !c.known.MachineAPI.Fails() {
+		switch {
+		case followed || m.Deleting || c.known.MachineAPI.Fails():
+		case m.Phase == "Failed" && m.NodeRef != "" && !c.fails(string(m.NodeRef)):
+			add(c.followNewMachine(m, "Machine"), ptr.Deref(c.Machines[string(m.Name)].Status.LastUpdated, metav1.Time{}).Time, 0)
+		case m.NodeRef == "" && !c.machineVotes(m):
 			add(c.followNewMachine(m, "Machine"), c.Machines[string(m.Name)].CreationTimestamp.Time, restartTimeout)
 		}
 	}
@@ -110,7 +115,14 @@ func (c *cluster) waits() (all []Wait) {
 		}
 	}
 	add(c.followRollout(), facts.First(c.conditions, func(k condition) bool { return k.kind == "NodeInstallerProgressing" }).since, restartTimeout)
-	add(c.followUpgrade(), c.versionCondition("Progressing").LastTransitionTime.Time, upgradeTimeout)
+	add(c.followUpgrade(), c.versionCondition("Progressing", "True").LastTransitionTime.Time, upgradeTimeout)
+	if refused := c.versionCondition("ReleaseAccepted", "False"); refused.Message != "" {
+		add(endsAt(upgradeLink, fixUpgrade, Citation{"ClusterVersion", refused.Message}), refused.LastTransitionTime.Time, restartTimeout)
+	}
+	// A pool that cannot render its configuration updates no node.
+	if pool := c.remark("MachineConfigPool", "master", c.At); len(all) == 0 && pool.Text != "" && pool.Text != Paused {
+		add(endsAt("MachineConfigPool master is degraded", "fix what it reports: `oc describe mcp master`", pool), time.Time{}, 0)
+	}
 	outage := facts.Find(c.findings, func(f Finding) bool { return f.Severity == Outage })
 	for i, w := range all {
 		// What brings a voter back also helps to end the outage.
@@ -128,12 +140,14 @@ func (c *cluster) waits() (all []Wait) {
 
 // remark returns the newest event or condition of an object since a time, or else the newest logged line that names it.
 func (c *cluster) remark(kind, name string, since time.Time) Citation {
+	isNew := func(r Remark) bool { return r.At.IsZero() || !r.At.Before(since) }
 	r := cmp.Or(
-		facts.First(c.Remarks, func(r Remark) bool { return r.Object == kind+" "+name && (r.At.IsZero() || !r.At.Before(since)) }),
+		facts.First(c.Remarks, func(r Remark) bool { return r.Object == kind+" "+name && isNew(r) }),
 		facts.First(c.Remarks, func(r Remark) bool {
-			return r.Object == "" && among("Machine Node CSR", kind) && !r.At.Before(since) && c.current(r.At) && mentions(r.Text, name)
+			return r.Object == "" && among("Machine Node CSR", kind) && isNew(r) && c.current(r.At) && mentions(r.Text, name)
 		}))
-	return Citation{r.File, r.Text}
+	// Controllers begin each layer of an error with the name, which the link has already.
+	return Citation{r.File, strings.TrimPrefix(strings.ReplaceAll(": "+r.Text, ": "+name+": ", ": "), ": ")}
 }
 
 // followUpdate follows the drain and the update of a node; nil if there is neither.
@@ -155,7 +169,7 @@ func (c *cluster) followUpdate(n *corev1.Node) *Wait {
 		link = "node " + n.Name + " cordoned"
 		return cmp.Or(cmp.Or(host, c.followGuard(n.Name)).behind(link),
 			endsAt(link, "finish the work for which it was cordoned: upgrades and the drains of Machines wait for that"))
-	case drains || strings.Contains(said.Text, "drain"):
+	case drains || strings.Contains(said.Text, "to drain"):
 		// Most lines about evictions do not name their node, so they count only while no other one is drained.
 		alone := facts.Count(slices.Concat(c.Nodes, c.OtherNodes), func(o corev1.Node) bool { return o.Spec.Unschedulable }) <= 1
 		line := facts.First(c.Remarks, func(r Remark) bool {
@@ -224,16 +238,19 @@ func (c *cluster) followHost(node string) (w *Wait) {
 				c.exitOf(node) != nil && c.exitOf(node).code() == f.Code)
 	})
 	machine, _ := c.machineOf(node)
+	machineError := Citation{"Machine " + machine, ptr.Deref(c.Machines[machine].Status.ErrorMessage, "")}
 	fatal := c.fatalIn(cmp.Or(c.logOf(node), &Log{}))
 	switch ready, pod := c.notReady(node), c.podOn(node); {
 	case cause != nil && !c.works(node):
 		w = endsAt(cause.Message, "follow the finding "+cause.Code)
 	case ready != nil:
 		w = endsAt("its Node is NotReady", c.fill("check that the host runs, and read the kubelet's log: `{host} journalctl -u kubelet -n 200`", node),
-			Citation{"Machine " + machine, ptr.Deref(c.Machines[machine].Status.ErrorMessage, "")}, c.cite(SourceNodes, "%s", ready.Message))
+			machineError, c.cite(SourceNodes, "%s", ready.Message))
 		if state := c.Machines[machine].Annotations["machine.openshift.io/instance-state"]; among("stopped terminated deallocated poweredoff shutoff", strings.ToLower(state)) {
 			w.Chain[0] = "its instance is " + state
 		}
+	case node != "" && c.node(node) == nil && c.read(SourceNodes) && node != facts.BootstrapMember:
+		w = endsAt("its Node is gone", c.fill("find out whether its host still exists, and see {repair}", node), machineError)
 	case fatal != nil && c.crashLoops(node) && c.current(fatal.At):
 		// The exits of a member that is joining have no finding.
 		w = endsAt("etcd on "+node+" exits", "act on that message", Citation{c.logOf(node).File, fatal.Text})
@@ -257,7 +274,9 @@ func (c *cluster) podSays(pod *corev1.Pod) Citation {
 			said = cmp.Or(said, s.State.Waiting.Message)
 		}
 	}
-	if said == "" {
+	if said == "" && pod.Status.Phase == corev1.PodPending {
+		return c.remark("Pod", pod.Name, pod.CreationTimestamp.Time)
+	} else if said == "" {
 		return c.remark("Pod", pod.Name, c.At.Add(-recent-c.Took))
 	}
 	return c.cite(SourcePods, "%s", said)
@@ -348,7 +367,10 @@ func (c *cluster) followInstaller(node string) *Wait {
 	}
 	w := endsAt("its installer", "fix what the installer pod reports, which is then retried: `oc describe pods -n openshift-etcd -l app=installer`",
 		c.podSays(newest), Citation{c.cite(SourceEtcd, "").File, cmp.Or(fatalLine(failure), failure)})
-	if w.Quote.Text == "" || newest.Status.Phase == corev1.PodSucceeded {
+	if w.Quote.Text == "" && newest.Status.Phase == corev1.PodPending && !c.within(restartTimeout, newest.CreationTimestamp.Time) {
+		w.Chain[0] += " is Pending"
+		w = cmp.Or(c.followOperator(Install, node).behind(w.Chain[0]), w)
+	} else if w.Quote.Text == "" || newest.Status.Phase == corev1.PodSucceeded {
 		return nil
 	}
 	w.node, w.Overdue = node, failure != ""
@@ -376,10 +398,10 @@ func (c *cluster) followRollout() *Wait {
 		endsAt(link, readOperatorLog))
 }
 
-// versionCondition returns a condition of the ClusterVersion if it is True.
-func (c *cluster) versionCondition(kind configv1.ClusterStatusConditionType) configv1.ClusterOperatorStatusCondition {
+// versionCondition returns a condition of the ClusterVersion if it has a status.
+func (c *cluster) versionCondition(kind, status string) configv1.ClusterOperatorStatusCondition {
 	return facts.First(cmp.Or(c.ClusterVersion, &configv1.ClusterVersion{}).Status.Conditions, func(k configv1.ClusterOperatorStatusCondition) bool {
-		return k.Type == kind && k.Status == configv1.ConditionTrue
+		return string(k.Type) == kind && string(k.Status) == status
 	})
 }
 
@@ -388,9 +410,8 @@ func (c *cluster) followUpgrade() *Wait {
 	if !c.Upgrading {
 		return nil
 	}
-	const remedy = "let the upgrade go on, and fix what this reports; see `oc adm upgrade` and `oc get co,mcp`"
-	failing := c.versionCondition("Failing").Message
-	said := cmp.Or(failing, c.versionCondition("Progressing").Message)
+	failing := c.versionCondition("Failing", "True").Message
+	said := cmp.Or(failing, c.versionCondition("Progressing", "True").Message)
 	var w *Wait
 	if mentions(said, "etcd") {
 		w = cmp.Or(c.followDownVoter(""), c.followOperator(Install, ""))
@@ -398,16 +419,16 @@ func (c *cluster) followUpgrade() *Wait {
 		// That operator waits for the pool that it names, and always for the masters.
 		for _, name := range append(strings.Fields(c.remark("ClusterOperator", "machine-config", c.At).Text), "master") {
 			if pool := c.remark("MachineConfigPool", name, c.At); w == nil && pool.Text != "" {
-				w = endsAt("MachineConfigPool "+name, remedy, pool)
+				w = endsAt("MachineConfigPool "+name, fixUpgrade, pool)
 			}
 		}
 	}
 	for name := range strings.FieldsSeq(strings.ReplaceAll(said, ",", " ")) {
 		if own := c.remark("ClusterOperator", name, c.At); w == nil && own.Text != "" && name != "etcd" {
-			w = endsAt("ClusterOperator "+name, remedy, own)
+			w = endsAt("ClusterOperator "+name, fixUpgrade, own)
 		}
 	}
-	w = cmp.Or(w.behind(upgradeLink), endsAt(upgradeLink, remedy, Citation{"ClusterVersion", said}))
+	w = cmp.Or(w.behind(upgradeLink), endsAt(upgradeLink, fixUpgrade, Citation{"ClusterVersion", said}))
 	w.Overdue = failing != ""
 	return w
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
@@ -58,17 +59,8 @@ func inOrder(r *diagnosis.Report, wait func(int, diagnosis.Wait), finding func(i
 
 func (p *page) wait(w diagnosis.Wait) {
 	p.WriteByte('\n')
-	if !w.Overdue {
-		label := "ONGOING  "
-		if w.Age == "" && !w.Since.IsZero() {
-			label = "WAITING  "
-		}
-		p.say(label, w.String())
-		p.say("         if it lasts: ", w.Remedy)
-		return
-	}
-	p.say("OVERDUE  ", w.String())
-	p.say("         what to do: ", w.Remedy)
+	p.say(strings.ToUpper(w.State())+"  ", w.String())
+	p.say("         "+word(facts.Known(w.Overdue), "what to do: ", "if it lasts: "), w.Remedy)
 }
 
 func (p *page) finding(f diagnosis.Finding) {

@@ -3,6 +3,7 @@ package etcdctl
 import (
 	"cmp"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -45,9 +46,15 @@ func tableRows(output []byte, column string) (all []map[string]string) {
 	return all
 }
 
-// statusTable parses `endpoint status -w table`, which has no cluster ID and no revision.
+// plainStatus matches a row of `endpoint status` without -w. etcd 3.6 has added the optional columns.
+var plainStatus = regexp.MustCompile(`(?m)^(\S+), ([0-9a-f]+), (3\S+), (?:\S*, )?([\d.]+ \w?B), (?:([^,]+), \S+%, ([^,]+), )?` +
+	`(true|false), (true|false), (\d+), (\d+), (\d+),(.*)`)
+
+const plainStatusHead = "|ENDPOINT|ID|VERSION|DB SIZE|IN USE|QUOTA|IS LEADER|IS LEARNER|RAFT TERM|RAFT INDEX|RAFT APPLIED INDEX|ERRORS\n"
+
+// statusTable parses `endpoint status` without -w json, which has no cluster ID and no revision.
 func statusTable(output []byte) (statuses []StatusRow) {
-	rows := tableRows(output, "RAFT TERM")
+	rows := tableRows(plainStatus.ReplaceAll(output, []byte(plainStatusHead+"|$1|$2|$3|$4|$5|$6|$7|$8|$9|$10|$11|$12")), "RAFT TERM")
 	leader := facts.First(rows, func(row map[string]string) bool { return row["IS LEADER"] == "true" })
 	for _, row := range rows {
 		s := StatusRow{

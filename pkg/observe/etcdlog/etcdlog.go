@@ -136,8 +136,11 @@ func (m *Member) Read(name string, from io.Reader) error {
 // unwrapped returns the line of etcd that Docker, the journal, a log store or a supervisor such as k0s has quoted in one
 // of its own. A damaged line is skipped.
 func unwrapped(line []byte) []byte {
-	if bytes.Contains(line[:min(len(line), 64)], []byte(`{"level"`)) {
+	if bytes.Contains(line[:min(len(line), 64)], []byte(`{"level"`)) && bytes.Contains(line[:min(len(line), 96)], []byte(`"ts":`)) {
 		return line
+	}
+	if _, cell, inCSV := bytes.Cut(line, []byte(`"{""`)); inCSV {
+		return append([]byte(`{"`), bytes.ReplaceAll(cell, []byte(`""`), []byte(`"`))...)
 	}
 	if bytes.Contains(line, []byte(`"__REALTIME_TIMESTAMP"`)) {
 		var entry struct {

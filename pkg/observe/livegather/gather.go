@@ -118,7 +118,7 @@ func (c *Cluster) Gather(ctx context.Context) (*mustgather.Gathered, error) {
 	return c.gather(ctx, true)
 }
 
-// GatherFacts is Gather without the logs and Secrets, on which no decision rests.
+// GatherFacts is Gather without etcd's logs and the Secrets, on which no decision rests.
 func (c *Cluster) GatherFacts(ctx context.Context) (*mustgather.Gathered, error) {
 	return c.gather(ctx, false)
 }
@@ -152,10 +152,15 @@ func (c *Cluster) gather(ctx context.Context, everything bool) (*mustgather.Gath
 			}
 		})
 	}
+	timeout := logTimeout
+	if !everything {
+		// A controller on a dead host must not delay each reading of a replacement.
+		timeout = stragglerTimeout
+	}
+	forLogs, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
 	for _, k := range controllers {
-		if everything {
-			all.Go(func() { c.controllerLog(ctx, &found, k.namespace, k.selector, k.container) })
-		}
+		all.Go(func() { c.controllerLog(forLogs, &found, k.namespace, k.selector, k.container) })
 	}
 	all.Go(func() { c.clusterAPIMachines(ctx, &found) })
 	all.Wait()
@@ -229,8 +234,6 @@ func (c *Cluster) log(ctx context.Context, found *files, pod string, previous bo
 }
 
 func (c *Cluster) controllerLog(ctx context.Context, found *files, namespace, selector, container string) {
-	ctx, cancel := context.WithTimeout(ctx, logTimeout)
-	defer cancel()
 	pods, file := "namespaces/"+namespace+"/pods", "/"+container+"/"+container+"/logs/current.log"
 	var list corev1.PodList
 	if err := c.Get(ctx, "/api/v1/"+pods+"?labelSelector="+selector, &list); err != nil && !apierrors.IsNotFound(err) {

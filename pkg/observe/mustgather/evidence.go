@@ -308,7 +308,9 @@ func (g *gathering) certificates(configMaps []corev1.ConfigMap) []diagnosis.Cert
 }
 
 // platform are the namespaces, besides etcd's own, of the alerts about etcd and about hosts.
-var platform = []string{"openshift-monitoring", "kube-system", "default", "openshift-kube-apiserver", "openshift-machine-config-operator"}
+var platform = []string{
+	"openshift-monitoring", "kube-system", "default", "openshift-kube-apiserver", "openshift-machine-config-operator", "openshift-machine-api",
+}
 
 // alert is one as Prometheus (State, ActiveAt) or Alertmanager (StartsAt) lists it. Alertmanager has only those that fire.
 type alert struct {

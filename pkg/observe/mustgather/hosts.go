@@ -66,23 +66,29 @@ func looksLikeLog(head []byte) bool {
 
 var (
 	// hostFacts matches the files of a sosreport that have the host's date or the kubelet's log.
-	hostFacts = regexp.MustCompile(`sos_commands/.*/(date(_--utc)?|timedatectl|journalctl[^/]*)$|sosreport-[^/]*/date$`)
-	ofKubelet = regexp.MustCompile(` (?:kubelet|kubenswrapper|hyperkube)\[\d+\]: (.*)| systemd\[1\]: (.*[Kk]ubelet.*)`)
+	hostFacts = regexp.MustCompile(`sos_commands/.*/(date(_--utc)?|timedatectl|journalctl[^/]*)$|sosreport-[^/]*/(date|var/log/messages)$`)
+	ofKubelet = regexp.MustCompile(` (?:kubelet|kubenswrapper|hyperkube)\[\d+\]: (.*)| systemd\[\d+\]: (.*[Kk]ubelet.*)`)
 	// withoutCause matches what systemd says after every failure.
-	withoutCause = regexp.MustCompile(`Main process exited|Failed with result|Failed to start Kubernetes`)
+	withoutCause = regexp.MustCompile(`Main process exited|[Ff]ailed with result|Failed to start Kubernetes`)
 	belowHost    = regexp.MustCompile(`(sos_commands/.*|var/log/.*|date)$`)
 )
+
+// dateLayouts are those of date and timedatectl whose time zone is not ambiguous.
+var dateLayouts = []string{
+	"Mon Jan _2 15:04:05 UTC 2006", "Mon Jan _2 03:04:05 PM UTC 2006", "Mon 02 Jan 2006 03:04:05 PM UTC", "Mon _2 Jan 15:04:05 UTC 2006",
+	"Mon Jan _2 15:04:05 -07 2006", "Universal time: Mon 2006-01-02 15:04:05 UTC",
+}
 
 // readHost takes a host's date, and the last error of its kubelet.
 func (g *candidate) readHost(name string, in io.Reader) {
 	root := belowHost.ReplaceAllString(name, "")
-	host, wanted := g.hosts[root], "UTC"
-	if strings.Contains(name, "journalctl") {
+	host, wanted := g.hosts[root], ":"
+	if strings.Contains(name, "journalctl") || strings.HasSuffix(name, "messages") {
 		wanted = "ube" // kubelet, Kubelet, kubenswrapper and hyperkube
 	}
 	lines, err := lastLines(in, wanted)
 	for _, line := range lines {
-		for _, layout := range []string{"Mon Jan _2 15:04:05 UTC 2006", "Mon Jan _2 03:04:05 PM UTC 2006", "Universal time: Mon 2006-01-02 15:04:05 UTC"} {
+		for _, layout := range dateLayouts {
 			if at, err := time.Parse(layout, line); err == nil {
 				host.At = at
 			}

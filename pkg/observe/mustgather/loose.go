@@ -21,9 +21,13 @@ import (
 )
 
 var (
-	kindField = regexp.MustCompile(`(?m)^(?:kind: |\s*"kind": "|\{.*?"kind": ?")(\w+)|^items:`)
-	// prompt matches the lines of a shell that are pasted with the output of its commands.
-	prompt = regexp.MustCompile(`(?m)^(?:(?:(?:[\w\[(~].*)?[$#%>❯] +)?(?:oc|kubectl|omc|omg|cat) .*|(?:\$|[\w\[].*[$#]) ?)$`)
+	kindField = regexp.MustCompile(`(?m)^(?:kind: |\s*"kind": "|\{.*?"kind": ?")(\w+)|^items:|\A\s+apiVersion: `)
+	// prompt matches the lines of a shell or of Markdown that are pasted with the output of a command.
+	prompt = regexp.MustCompile(`(?m)^(?:(?:(?:[\w\[(~].*)?[$#%>❯] +)?(?:oc|kubectl|omc|omg|cat) .*|(?:\$|[\w\[].*[$#]) ?|\x60{3}\w*)$`)
+	// forPeople matches the tables of `oc get`, and `oc describe`.
+	forPeople = regexp.MustCompile(`(?m)^(NAME(SPACE)? {2,}[A-Z]|Name: {2,})`)
+	// answerStart matches where each JSON answer of etcdctl begins.
+	answerStart = regexp.MustCompile(`(?m)^(\{\s*"header"|\[\s*\{\s*"[Ee]ndpoint")`)
 	// ofSidecar matches the logs of the other containers in etcd's pod. They have etcd's format.
 	ofSidecar = regexp.MustCompile(`(^|[/_-])(etcd-(rev|readyz|metrics|health-monitor|backup-server|operator)|etcdctl)[/._-]`)
 	// looseParts are the parts of the objects that are read by themselves, by namespace and kind.
@@ -50,7 +54,13 @@ func (c *collector) looseFile(name string, from *unpack.Archive, alone bool) err
 	at := location{base: ".", name: name, layout: hosts}
 	g := c.candidate(at, ".")
 	if byHand && len(head) < in.Size()/2 {
-		g.addEtcdctl(at, head)
+		// Of a command that was run again, the last answer counts.
+		rest := head
+		for _, start := range slices.Backward(answerStart.FindAllIndex(head, -1)) {
+			g.addEtcdctl(at, rest[start[0]:])
+			rest = rest[:start[0]]
+		}
+		g.addEtcdctl(at, rest)
 	}
 	var err error
 	switch {
@@ -60,7 +70,7 @@ func (c *collector) looseFile(name string, from *unpack.Archive, alone bool) err
 			g.files, err = append(g.files, file{location: at, err: err}), nil
 		}
 	case alone, isLog && (looksLikeLog(head) || hostRoot(name) == "" && strings.Contains(name, "etcd")):
-		err = c.looseLog(name, in)
+		err = c.looseLog(name, entryPerLine(head, in))
 	case hostFacts.MatchString(name):
 		g.readHost(name, in)
 	}
@@ -84,8 +94,10 @@ func describe(head []byte) string {
 		return "a Kubernetes " + cmp.Or(string(kind[1]), "List") + " that says nothing about etcd's health"
 	case klogHead.Match(head):
 		return "the log of an operator or another Kubernetes component, with no line of etcd"
+	case forPeople.Match(head):
+		return "the output of oc without -o yaml"
 	case head[0] == '{' || head[0] == '[':
-		return "JSON with no line of etcd (a log needs one entry on each line, as from `jq -c`)"
+		return "JSON with no line of etcd and no whole object"
 	}
 	return "text with no line of etcd"
 }
@@ -106,7 +118,7 @@ func (g *candidate) addEtcdctl(at location, text []byte) {
 	add(endpointHealth, len(health) > 0)
 	add(endpointStatus, len(statuses) > 0)
 	// An empty alarm list is a bare header, which other commands print too.
-	add(alarmList, len(alarms) > 0 && (cluster != 0 || bytes.HasPrefix(text, []byte("memberID:"))) || cluster != 0 && strings.Contains(at.name, "alarm"))
+	add(alarmList, len(alarms) > 0 && (cluster != 0 || strings.Contains("\n"+string(text), "\nmemberID:")) || cluster != 0 && strings.Contains(at.name, "alarm"))
 }
 
 // addObjects adds what `oc get -o yaml` or `-o json` has printed.
@@ -118,7 +130,9 @@ func (c *collector) addObjects(g *candidate, at location, in io.Reader) error {
 	if c.objectBytes += len(text); len(text) == 4*maxYAMLBytes || c.objectBytes > maxObjectBytes {
 		return errors.New("it is too large for a file outside a gather; use `oc adm inspect`")
 	}
-	for _, output := range prompt.Split(strings.ReplaceAll(string(text), "\r\n", "\n"), -1) {
+	// `jq .items[]` prints one object after the other.
+	outputs := strings.ReplaceAll(strings.ReplaceAll(string(text), "\r\n", "\n"), "}\n{", "}\n$\n{")
+	for _, output := range prompt.Split(outputs, -1) {
 		if strings.TrimSpace(output) != "" {
 			err = errors.Join(err, g.addOutput(at, []byte(strings.TrimLeft(output, "\n"))))
 		}
@@ -133,6 +147,10 @@ func (g *candidate) addOutput(at location, text []byte) error {
 		var o metav1.PartialObjectMetadata
 		if err := json.Unmarshal(object, &o); err != nil {
 			return err
+		}
+		if kind := kindField.FindSubmatch(text[:min(len(text), 256)]); o.Kind == "" && kind != nil {
+			// The API server names the kind only in that of the list.
+			o.Kind = strings.TrimSuffix(string(kind[1]), "List")
 		}
 		if listed {
 			object = fmt.Appendf(nil, `{"kind":"List","items":[%s]}`, object)

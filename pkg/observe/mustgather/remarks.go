@@ -27,7 +27,7 @@ const drainRequeued = "DrainRequeued"
 
 var (
 	klogHead  = regexp.MustCompile(`([IWEF])\d{4} [\d:.]+ +\d+ \S+\] `)
-	complaint = regexp.MustCompile(`(?i)error|fail|cannot|unable|not authorized|attached`)
+	complaint = regexp.MustCompile(`(?i)error|fail|cannot|unable|not authorized:|attached|\b0 \w+ available`)
 )
 
 // lastLines returns the last of the lines that contain a text.
@@ -58,13 +58,17 @@ func complaintIn(line string) string {
 	return ""
 }
 
-// readRemarks keeps the last complaints in the log of a controller. Each line begins with its time.
+// readRemarks keeps the last complaints in the log of a controller, the newest first.
 func (g *candidate) readRemarks(name string, in io.Reader) error {
 	lines, err := lastLines(in, "")
-	for _, line := range lines {
+	for _, line := range slices.Backward(lines) {
+		// Without --timestamps, the time stays unknown.
 		stamp, rest, _ := strings.Cut(line, " ")
 		at, err := time.Parse(time.RFC3339, stamp)
-		if text := complaintIn(rest); text != "" && err == nil {
+		if err != nil {
+			rest = line
+		}
+		if text := complaintIn(rest); text != "" {
 			g.remarks = append(g.remarks, diagnosis.Remark{File: name, Text: text, At: at})
 		}
 	}
@@ -97,7 +101,7 @@ func (g *gathering) allRemarks() []diagnosis.Remark {
 		for _, o := range decode[withConditions](g, part) {
 			conditions := slices.DeleteFunc(o.Status.Conditions, func(k metav1.Condition) bool { return k.Status != bad[k.Type] || k.Message == "" })
 			if o.Spec.Paused {
-				conditions = []metav1.Condition{{Message: "spec.paused is true"}}
+				conditions = []metav1.Condition{{Message: diagnosis.Paused}}
 			}
 			if len(conditions) > 0 {
 				// A condition with "Degraded" or "Deleting" has the cause, and the others its effects.
@@ -108,8 +112,8 @@ func (g *gathering) allRemarks() []diagnosis.Remark {
 			}
 		}
 	}
-	slices.SortFunc(all, func(a, b diagnosis.Remark) int {
-		return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.File, b.File), cmp.Compare(a.Text, b.Text))
+	slices.SortStableFunc(all, func(a, b diagnosis.Remark) int {
+		return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.File, b.File))
 	})
 	return all
 }
