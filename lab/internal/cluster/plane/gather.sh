@@ -133,7 +133,7 @@ follow() {
   done < <(grep -o '`[^`]*`' <<<"$remedy" | tr -d '`')
 }
 
-first_line() { oc-etcd explain "${@:2}" | sed -n 1p | tee /dev/stderr | grep -E -e "$1" >>log/first-lines.txt; }
+first_line() { oc-etcd explain "${@:2}" | sed -n 1p | tee -a /dev/stderr | grep -E -e "$1" >>log/first-lines.txt; }
 
 says() { first_line "$1" && take says && first_line "$1" --from-dir "$gathers/says"; }
 

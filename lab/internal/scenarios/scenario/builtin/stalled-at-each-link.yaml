@@ -40,17 +40,6 @@ steps:
     - {op: add, path: /spec/lifecycleHooks/preTerminate, value: [{name: backup, owner: somebody}]}
     - {op: add, path: /metadata/finalizers/-, value: example.com/inventory}
 
-# The drain of another node waits for a member that is down.
-- pause-etcd: {host: master-1}
-- cordon: {node: master-0}
-- run: {command: [lab-gather, says, 'master-0 cordoned.* -> .*member master-1 is down'], within: 1m}
-- uncordon: {node: master-0}
-- stop-kubelet: {host: master-1}
-- run: {command: [lab-gather, says, 'member master-1 is down.* -> its Node is NotReady: "Kubelet stopped'], within: 1m}
-- resume-etcd: {host: master-1}
-- start-kubelet: {host: master-1}
-- wait: {until: healthyVoters == 3 and node("master-1").ready, within: 2m}
-
 - delete: {machine: master-0}
 - run: {command: [lab-gather, says, 'master-0 Deleting.* -> no replacement exists'], within: 2m}
 
@@ -65,7 +54,7 @@ steps:
         namespace: openshift-machine-api
         labels: {machine.openshift.io/cluster-api-machine-role: master, machine.openshift.io/cluster-api-machine-type: master, machine.openshift.io/zone: zone-0}
       spec: {providerSpec: {value: {apiVersion: lab/v1, kind: HostSpec}}}
-- run: {command: [lab-gather, says, 'replacement master-3 has no instance: ".*cluster-api-cluster'], within: 1m}
+- run: {command: [lab-gather, says, 'replacement master-3 has no instance: ".*label'], within: 1m}
 - run: {command: [sh, -c, 'timeout 8 oc-etcd replace master-0 2>&1 | tee log/replace.txt | grep "Deleting.* -> replacement master-3 has no instance"'], within: 1m}
 - edit:
     object: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: master-3}
@@ -90,9 +79,9 @@ steps:
     object: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: master-3}
     merge: {metadata: {annotations: {machine.openshift.io/exclude-node-draining: ""}}}
 - start: {host: master-3}
-- run: {command: [lab-gather, says, 'its installer: ".*etcd-pod.yaml'], within: 3m}
+- run: {command: [lab-gather, says, 'its installer: ".*(manifest|etcd-pod.yaml)'], within: 3m}
 - run: {command: [rm, -r, hosts/master-3/root/etc/kubernetes/manifests/etcd-pod.yaml]}
-- run: {command: [lab-gather, says, 'master-0 Deleting.* the operator: ".*drain'], within: 3m}
+- run: {command: [lab-gather, says, 'master-0 Deleting.* the operator: ".*the deletion hook'], within: 3m}
 - edit:
     object: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: master-3}
     merge: {metadata: {annotations: {machine.openshift.io/exclude-node-draining: null}}}
@@ -116,3 +105,15 @@ steps:
 - edit:
     object: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: master-0}
     merge: {metadata: {finalizers: null}}
+
+# A member that is down is overdue at once, so its chain comes before that of a drain that has just begun.
+- pause-etcd: {host: master-1}
+- stop-kubelet: {host: master-1}
+- cordon: {node: master-3}
+- run: {command: [lab-gather, says, 'member master-1 is down.* -> its Node is NotReady: "Kubelet stopped'], within: 2m}
+- run:
+    command: [sh, -c, 'oc-etcd explain | tr -s " \n" " " | grep "master-3 cordoned[^>]*> etcd.s guard budget blocks the drain -> member master-1 is down"']
+    within: 1m
+- uncordon: {node: master-3}
+- resume-etcd: {host: master-1}
+- start-kubelet: {host: master-1}
