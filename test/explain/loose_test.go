@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -43,6 +44,9 @@ func TestOneFileIsReadByItsContent(t *testing.T) {
 	}
 	lost := strings.Repeat(`{"level":"warn","ts":"TIME","msg":"lost TCP streaming connection","remote-peer-id":"b"}`+"\n", 4) +
 		`{"level":"info","ts":"TIME","msg":"peer became active","peer-id":"b"}`
+	const slowSync = `{"level":"warn","ts":"TIME","msg":"slow fdatasync","took":"1s","x":"}\"],"}`
+	array := func(entry string) string { return "[" + strings.ReplaceAll(log(entry), "\n", ",") + "{}]" }
+	const notReady = `"metadata":{"name":"n","labels":{"node-role.kubernetes.io/master":""}},"status":{"conditions":[{"type":"Ready"}]}}`
 	led := strings.Replace(statusTable, "false", "true", 1)
 	for _, test := range [][2]string{
 		{g.get(clusterOperator), `^AT RISK: EtcdMembersDegraded for node-c`},
@@ -63,7 +67,20 @@ func TestOneFileIsReadByItsContent(t *testing.T) {
 		{log("TIME\twarn\twal/wal.go:1\tslow fdatasync\t{\"took\": \"4s\"}"), `slow disk syncs`},
 		{log(`{"host":"a","message":"{\"level\":\"warn\",\"ts\":\"TIME\",\"msg\":\"slow fdatasync\",\"took\":\"4s\"}"}`), `slow disk syncs`},
 		{`{"MESSAGE":"panic: odd","SYSLOG_IDENTIFIER":"etcd","__REALTIME_TIMESTAMP":"1795172700000000"}`, `exits: "panic: odd"`},
+		{log(strings.NewReplacer(`{"`, "{\n  \"", `","`, "\",\n  \"").Replace(slowSync)), `slow disk syncs.*: 12 `},
+		{array(slowSync), `slow disk syncs.*: 12 `},
+		{`{"values":` + array(`["1",`+strconv.Quote(slowSync)+`]`) + "}", `slow disk syncs.*: 12 `},
+		{log(`{"level":"unknown","message":` + strconv.Quote(slowSync) + `}`), `slow disk syncs.*: 12 `},
+		{log(`1,"` + strings.ReplaceAll(slowSync, `"`, `""`) + `"`), `slow disk syncs.*: 12 `},
+		{g.get(memberFile) + "\n$ etcdctl endpoint status\n" + g.get(statusFile), `^HEALTHY: 3 of 3`},
+		{"https://192.0.2.1:2379, a, 3.5.9, 8.5 GB, true, false, 2, 4, 4, \n", `reached 99% of its quota`},
+		{"https://192.0.2.1:2379, a, 3.6.5, 3.6.0, 1.8 GB, 1.8 GB, 0%, 2.0 GB, true, false, 2, 4, 4, , , false\n", `reached 90% of its quota`},
+		{"sh-5.1# etcdctl alarm list\nmemberID:1 alarm:NOSPACE\n", `^DOWN: .*NOSPACE`},
+		{"```yaml\n" + g.get(clusterOperator) + "```\n", `EtcdMembersDegraded for node-c`},
+		{`{"kind":"NodeList","items":[{` + notReady + `]}`, `Node n is NotReady`},
+		{`{"kind":"Service"}` + "\n" + `{"kind":"Node",` + notReady, `Node n is NotReady`},
 
+		{fatal("wal: max entry size limit exceeded"), `exits: "failed`},
 		{fatal("no such device"), `exits: "failed to open database: no such device"`},
 		{fatal("checksum error"), `its data is damaged`},
 		{slowRead(`key:\"/a\" limit:1 `), `slow applies`},
@@ -76,6 +93,7 @@ func TestOneFileIsReadByItsContent(t *testing.T) {
 
 		{"", `it is empty;`},
 		{"hello\n", `it is text with no line of etcd;`},
+		{"NAME   VERSION\netcd   4.21.0\n", `oc without -o yaml`},
 		{"%PDF-1.7", `application/pdf`},
 		{"apiVersion: v1\nkind: Service\nmetadata: {name: a}\n", `a Kubernetes Service`},
 		{log("I0101 01:00:00.0 1 a.go:1] hello\n" + `{"level":"warn","ts":"TIME","msg":"retrying of unary invoker failed"}`), `the log of an operator`},
@@ -130,6 +148,11 @@ func TestPartsOfGathersAndOfHosts(t *testing.T) {
 			"sos_commands/date/date":                          "Thu Jan  1 02:00:00 CET 2026",
 			"sos_commands/logs/journalctl_--no-pager":         "Jan 01 01:59:00 a kubenswrapper[7]: E0101 01:59:00.0 7 run.go:1] no config\n",
 		}, "", `Z -> the kubelet's last error: "no config"`},
+		{map[string]string{
+			"sosreport-a/var/log/pods/openshift-etcd_etcd-a_1/etcd/0.log": ends("finished scheduled compaction"),
+			"sosreport-a/date":             "Thu Jan  1 05:00:00 +04 2026",
+			"sosreport-a/var/log/messages": "Jan 01 04:59:00 a systemd[7]: kubelet.service: Failed at step EXEC\n",
+		}, "", `last logged 1h ago -> the kubelet's last error: "kubelet.service: Failed at step EXEC"`},
 	} {
 		root := t.TempDir()
 		if err := mustgathertest.Write(root, test.files); err != nil {

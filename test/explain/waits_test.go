@@ -89,6 +89,17 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 			g.replace(node, "type: Ready", "type: Ready\n    lastTransitionTime: '"+g.at.Add(-d).Format(time.RFC3339)+"'")
 		}
 	}
+	machineLog := func(text string) func(*gather) {
+		return withFile("namespaces/openshift-machine-api/pods/p/machine-controller/machine-controller/logs/current.log", text)
+	}
+	masterPool := func(fields string) func(*gather) {
+		return withFile("cluster-scoped-resources/machineconfiguration.openshift.io/machineconfigpools/master.yaml", "metadata: {name: master}\n"+fields)
+	}
+	longNames := func(g *gather) {
+		for _, name := range []string{"c", "d"} {
+			g.replace(machinesAt+name+".yaml", "name: machine-", "name: production-europe-x7z2p-master-8kq4d-")
+		}
+	}
 	slowDisk := func(g *gather) { g.set(logOfB, lines(`{"ts":"TIME","msg":"slow fdatasync","took":"2s"}`, 4, g.at)) }
 	for _, test := range []struct {
 		edits   edits
@@ -135,7 +146,36 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		{nil, changes{upgrade, slowDisk}, `^AT RISK: slow disk syncs`},
 		{edits{ft.HostDead(ft.B, time.Hour)}, changes{func(g *gather) { g.replace(nodesAt+"b.yaml", "type: Ready", "type: Ready\n    message: no PLEG") }},
 			`member node-b is down.* -> its Node is NotReady: "no PLEG"; one more failure`},
+		{edits{ft.HostDead(ft.A, time.Hour), ft.HostDead(ft.B, time.Hour)},
+			changes{func(g *gather) { g.replace(nodesAt+"a.yaml", "type: Ready", "type: Ready\n    message: no PLEG") }}, `^DOWN: .*"no PLEG"`},
+		{edits{ft.HostDead(ft.B, time.Hour), ft.NodeGone(ft.B)}, changes{status(machinesAt+"b.yaml", "errorMessage: no VM")}, `its Node is gone: "no VM"`},
+		{edits{ft.Machine(ft.B, func(m *facts.Machine) { m.Phase = "Failed" })}, changes{status(machinesAt+"b.yaml", "errorMessage: no VM")},
+			`^HEALTHY: Machine machine-b is Failed: "no VM"`},
+		{released(), changes{drained, func(g *gather) {
+			g.replace(machinesAt+"c.yaml", "\nmetadata:\n", "\nmetadata:\n  finalizers: [mine]\n")
+		}}, `finalizer mine`},
+		{released(), changes{machineLog("TIME E0101 01:00:00.0 1 a.go:1] machine-c: failed to delete machine: locked")}, `instance is not gone: "failed to`},
+		{successor("Provisioning"), changes{machineLog("E0101 01:00:00.0 1 a.go:1] machine-d: a\nE0101 01:00:01.0 1 a.go:1] machine-d: b")}, `no instance: "b"`},
+		{successor("Provisioned"), changes{event("machine-d", longAgo),
+			status(machinesAt+"d.yaml", `conditions: [{type: InstanceExists, status: "True", lastTransitionTime: "`+longAgo+`"}]`)}, `has no Node;`},
+		{successor("Failed"), changes{longNames, status(machinesAt+"d.yaml", "errorMessage: 'reconciler failed to Create machine: failed to launch "+
+			"instance: InsufficientInstanceCapacity: "+strings.Repeat("we are sorry ", 9)+"'")}, `master-8kq4d-d is Failed: "...InsufficientInstanceCapacity`},
+		{edits{ft.Cordoned(ft.B)}, changes{daemonFails("bad drain.service")}, `node-b updating: "bad`},
+		{nil, changes{status(configAt+"clusterversions/version.yaml", `conditions: [{type: ReleaseAccepted, status: "False", message: why}]`)},
+			`upgrade unfinished: "why"`},
+		{nil, changes{masterPool(`status: {conditions: [{type: RenderDegraded, status: "True", message: why}]}`)}, `master is degraded: "why"`},
+		{nil, changes{masterPool(`spec: {paused: true}`)}, `^HEALTHY: 3 of 3`},
+		{nil, changes{func(g *gather) {
+			g.replace(etcdResource, "nodeName: node-b", "nodeName: node-b\n    targetRevision: 9")
+		},
+			withFile("namespaces/openshift-etcd/pods/i/i.yaml",
+				`{metadata: {name: installer-9-node-b, creationTimestamp: "`+longAgo+`"}, spec: {nodeName: node-b}, status: {phase: Pending}}`),
+		}, `pending on node-b -> its installer is Pending`},
+		{edits{deleted}, changes{strayMember}, `^AT RISK: split brain`},
 
+		{nil, changes{degraded(`StaticPodsDegraded: pods "etcd-old-1" not found`)}, `about old-1, which no longer exists`},
+		{nil, changes{degraded(`ADegraded: node old-1 not found`)}, `about old-1, which no longer exists`},
+		{nil, changes{degraded(`ADegraded: pod/etcd-operator-1 fails on node 2`)}, `^AT RISK: ADegraded: `},
 		{nil, changes{degraded("ADegraded: list: no cached client\nBDegraded: no cached client")}, `the operator cannot reach etcd, although`},
 		{nil, changes{degraded("DefragControllerDegraded: failed to defragment member node-b: context deadline exceeded")}, `^AT RISK: DefragControllerDegraded for node-b`},
 		{nil, changes{degraded("ADegraded: no SAN for node 198.51.100.2 or for node fd00::2 in etcd-serving-ca-3, etcd-peer-node-b-3")}, `^AT RISK: ADegraded: `},
@@ -145,7 +185,7 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		{edits{ft.Cordoned(ft.B), ft.HostDead(ft.B, 5*time.Minute)}, changes{rebooting(5 * time.Minute)}, `^HEALTHY: node node-b updating[^>]*$`},
 		{edits{ft.Cordoned(ft.B), ft.HostDead(ft.B, time.Hour)}, changes{rebooting(time.Hour)}, `^AT RISK: .*its Node is NotReady`},
 		{nil, changes{degraded("GuardControllerDegraded: Missing operand on node old-1")}, `about old-1, which no longer exists`},
-		{nil, changes{degraded("EtcdDiskSlowDegraded: slow"), func(g *gather) {
+		{nil, changes{degraded("EtcdBackupsDegraded: failing"), func(g *gather) {
 			g.replace(etcdResource, "conditions:\n", "conditions:\n  - {type: EtcdDiskSlow, status: 'True'}\n")
 		}}, `^HEALTHY`},
 	} {
@@ -223,6 +263,9 @@ func TestNoMachineIsAdvisedThatCannotHelp(t *testing.T) {
 	g.says("DOWN", "get etcd working first", "!create a control-plane Machine")
 	if text, _ := g.run("explain", "--from-dir"); !strings.HasPrefix(text, firstLine(t, text)+"\n\nOUTAGE") {
 		t.Error(text)
+	}
+	if page, _ := g.run("explain", "-o", "html", "--from-dir"); strings.Index(page, "<h2>What waits") < strings.Index(page, "<h2>Findings") {
+		t.Error(page)
 	}
 }
 
