@@ -31,7 +31,7 @@ func run(root string, check bool) error {
 	if len(wrong) > 0 {
 		return errors.New(strings.Join(wrong, "\n"))
 	}
-	return writeOrCompare(filepath.Join(root, reasonsFile), render(reason.Entries), check)
+	return errors.Join(writeOrCompare(filepath.Join(root, reasonsFile), render(reason.Entries), check), writeConditions(root, check))
 }
 
 // documentFaults checks what people wrote against the code.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/openshift/cluster-etcd-operator/internal/conditions"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
@@ -66,7 +67,7 @@ const ofOneMember = "MemberDown QuorumLost LearnerStuck CrashLoop Restarted LogW
 
 // standsFor says which finding an alert or a condition reports, by how its name begins.
 var standsFor = map[string]string{
-	slowDisk:             "etcdHighFsync etcdHighCommit NodeDiskIO FSyncController EtcdDiskSlow",
+	slowDisk:             "etcdHighFsync etcdHighCommit NodeDiskIO " + strings.ReplaceAll(strings.Join(conditions.With(conditions.OfDisk), " "), "Degraded", ""),
 	"SlowRequests":       "etcdGRPC etcdHighNumberOfFailed",
 	"FrequentElections":  "etcdHighNumberOfLeaderChanges",
 	MemberDown:           "etcdMembersDown etcdInsufficientMembers etcdNoLeader TargetDown KubePodCrashLooping KubePodNotReady PodDisruptionBudget",

@@ -13,6 +13,7 @@ import (
 	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/openshift/cluster-etcd-operator/internal/conditions"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
@@ -28,28 +29,15 @@ type condition struct {
 	nodes []string
 }
 
-// expected says, by the end of a condition's type, which status it should have, and what another one means.
-var expected = []struct {
-	suffix, status string
-	severity       Severity
-}{
-	{"Available", "True", Critical}, {"Degraded", "False", Warning}, {"DatabaseFillsUp", "False", Warning},
-	{"Upgradeable", "True", Info}, {"Progressing", "False", Info}, {"BackupsCurrent", "True", Info}, {"BackupHistoryShort", "False", Info},
-	{"DiskSlow", "False", Warning}, {"JournalCurrent", "True", Info},
-}
+func (k condition) is(t conditions.Trait) bool { return conditions.Lookup(k.kind).Is(t) }
 
 // severity is empty for a condition that is as it should be.
 func (k condition) severity() Severity {
-	if (k.kind == "EtcdOffsiteBackupsCurrent" || k.kind == "EtcdJournalCurrent" || k.kind == "EtcdDiskSlow") && k.status == "Unknown" {
-		// Off-site copies and the journal are optional, and sync times are unknown for minutes after each restart.
+	e := conditions.Lookup(k.kind)
+	if k.status == e.Good || k.status == "Unknown" && e.Is(conditions.Optional) {
 		return ""
 	}
-	for _, e := range expected {
-		if strings.HasSuffix(k.kind, e.suffix) && k.status != e.status {
-			return e.severity
-		}
-	}
-	return ""
+	return Severity(e.Severity)
 }
 
 // aboutHealth reports whether a condition says nothing but which members are healthy. The ClusterOperator's reason
@@ -89,7 +77,7 @@ func (k condition) followsRestart() bool {
 	}
 	return !slices.ContainsFunc(names, func(name string) bool {
 		name, _, _ = strings.Cut(strings.TrimSuffix(name, "Degraded"), "_")
-		return !among("NodeController EtcdMembers StaticPods GuardController EtcdEndpoints ClusterMemberController DefragController", name)
+		return !conditions.Lookup(name + "Degraded").Is(conditions.FollowsRestart)
 	})
 }
 
@@ -127,9 +115,6 @@ var (
 	availableCount = regexp.MustCompile(`(\d+ of )?\d+ members are available`)
 	// ofController matches what library-go puts before each line that it copies to a ClusterOperator.
 	ofController = regexp.MustCompile(`(?:^|\s)([A-Z]\w*(?:Degraded|Available|Progressing|Upgradeable)):\s`)
-	// onlyOurs matches the conditions that the stock operator neither updates nor removes.
-	onlyOurs = regexp.MustCompile(`^Etcd(Backup|Database|Disk|Former|Hold|Journal|Offsite|PeerLinks|Restore|EndpointsController)|` +
-		`^(Comparison|Explanation|Leader|OffsiteBackup|OperatorDeployment)Controller|ControllerProgressing$`)
 	// filler matches what the stock operator says before a node's reason, and of the members that are healthy.
 	filler    = regexp.MustCompile(`The master nodes not ready: | since [\d :-]+ \+0000 UTC|\{Member:[^{}]*Healthy:true[^{}]*\} ?`)
 	namesNode = regexp.MustCompile(`(?:\bnodes? "|\bnode/|\b[Nn]ode:? "?)([a-z0-9][a-z0-9.-]*[a-z0-9])|, ([a-z0-9.-]+) is unhealthy|` +
@@ -149,7 +134,7 @@ func (c *cluster) readConditions() (all []condition) {
 	add := func(k condition) {
 		switch same := facts.Find(all, func(o condition) bool { return o.kind == k.kind }); {
 		case k.severity() == "":
-		case c.HandedBack && onlyOurs.MatchString(k.kind):
+		case c.HandedBack && !k.is(conditions.Stock):
 			leftOver = append(leftOver, k.kind)
 		case same == nil:
 			all = append(all, k)
@@ -259,7 +244,7 @@ func (c *cluster) outdatesOperator() bool {
 	return !c.Stock && (c.lostQuorum() || len(splitBrain(c))+len(revisionsDiffer(c)) > 0)
 }
 
-func conditions(c *cluster) []Finding {
+func badConditions(c *cluster) []Finding {
 	var found []Finding
 	outdated := c.outdatesOperator()
 	var messages []string
@@ -290,7 +275,7 @@ func conditions(c *cluster) []Finding {
 			f.Remedy = keepMembers + ". Check `etcdctl endpoint status --cluster` on each control-plane host"
 		case k.source == SourceClusterOperator:
 			f.Code = ClusterOperatorCondition
-		case strings.HasSuffix(k.kind, "Degraded") && transient(k.kind) && !k.since.IsZero() && c.changing() && c.within(degradedInertia+c.Took, k.since):
+		case strings.HasSuffix(k.kind, "Degraded") && !k.is(conditions.Lasting) && !k.since.IsZero() && c.changing() && c.within(degradedInertia+c.Took, k.since):
 			f.Severity = Info
 		}
 		if f.Severity == Warning && c.restarting() && k.followsRestart() && c.within(restartTimeout+c.Took, k.since) {
@@ -321,8 +306,3 @@ func conditions(c *cluster) []Finding {
 }
 
 func lastClause(message string) string { return message[strings.LastIndex(message, ": ")+1:] }
-
-// transient reports whether a planned restart or a joining member can make a condition Degraded for a moment.
-func transient(kind string) bool {
-	return !strings.HasPrefix(kind, "Comparison") && !strings.Contains(kind, "Backup") && kind != linksDegraded
-}

@@ -21,7 +21,7 @@ var checks = []func(*cluster) []Finding{
 	duplicateNames, duplicateAddresses, movedAddresses, falseVoters, votersThatLearn,
 	brokenLinks, weakMembers, membersDown, membersBehind, noLeader, nodeConditions, restarts, databaseSize, fragmentation,
 	loggedTroubles, logEvents, largeReads, latencies, slowAnswers,
-	memberCount, nodeCount, learners, conditions, alerts, otherWarnings,
+	memberCount, nodeCount, learners, badConditions, alerts, otherWarnings,
 }
 
 var (

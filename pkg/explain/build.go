@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/openshift/cluster-etcd-operator/internal/conditions"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
@@ -555,12 +556,7 @@ func (b *builder) conditions() []Condition {
 		return chosen
 	}
 	for _, c := range b.Objects.Etcd.Value.Status.Conditions {
-		about := slices.ContainsFunc([]string{"EtcdMembers", "EtcdPeerLinks", "EtcdBackupsDegraded", "ClusterMember", "MachineDeletionHooks", "GuardController", "EtcdCertSigner"}, func(start string) bool { return strings.HasPrefix(c.Type, start) })
-		good := operatorv1.ConditionFalse
-		if strings.HasSuffix(c.Type, operatorv1.OperatorStatusTypeAvailable) {
-			good = operatorv1.ConditionTrue
-		}
-		if about && (c.Status != good || c.Type == "EtcdMembersAvailable") {
+		if e := conditions.Lookup(c.Type); e.Is(conditions.Published) && (string(c.Status) != e.Good || c.Type == "EtcdMembersAvailable") {
 			chosen = append(chosen, Condition{Type: c.Type, Status: string(c.Status), Reason: c.Reason, Message: c.Message})
 		}
 	}

@@ -21,7 +21,7 @@ steps:
     - |
       oc scale deployment etcd-operator -n openshift-etcd-operator --replicas=0
       oc wait pod -n openshift-etcd-operator -l app=etcd-operator --for=delete --timeout=2m
-      oc get etcd cluster -o json | jq 'del(.status.conditions[] | select(.type | test("(Degraded|Progressing|Current|FillsUp|HistoryShort|DiskSlow|SingleNode)$$")))' | oc replace --subresource=status -f -
+      oc get etcd cluster -o json | jq 'del(.status.conditions[] | select(.type | test("(Degraded|Progressing|WorkerHasControlPlaneLabel|VoterCountEven|QuorumInOneZone|GrownFromSingleNode|DiskSlow|HoldInForce|RotationOverridesHold|BackupsCurrent|BackupHistoryShort|JournalCurrent|DatabaseFillsUp)$$")))' | oc replace --subresource=status -f -
       oc delete configmap etcd-pod -n openshift-etcd
       oc get clusterversion version -o json | jq 'del(.spec.overrides[] | select(.name == "etcd-operator"))' | oc replace -f -
       ln -s "$$(dirname "$$(readlink bin/etcdctl)")/manifests" manifests
