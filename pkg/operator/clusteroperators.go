@@ -11,9 +11,8 @@ import (
 	"github.com/openshift/library-go/pkg/operator/status"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 
+	"github.com/openshift/cluster-etcd-operator/internal/conditions"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
-	"github.com/openshift/cluster-etcd-operator/pkg/operator/defrag"
-	"github.com/openshift/cluster-etcd-operator/pkg/operator/guard"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/members"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/restored"
@@ -22,9 +21,7 @@ import (
 // routineWork are conditions that do not make the ClusterOperator Progressing (rule R9.2). Administrators and upgrades wait
 // while it is, and OpenShift forbids it while nodes are drained and rebooted. A replacement or a rollout that blocks drains
 // has a condition of its own.
-var routineWork = []string{
-	defrag.Name + operatorv1.OperatorStatusTypeProgressing, guard.Name + operatorv1.OperatorStatusTypeProgressing,
-}
+var routineWork = conditions.With(conditions.Routine)
 
 // withoutRoutineWork is the etcd resource as the ClusterOperator sums it up.
 type withoutRoutineWork struct{ v1helpers.OperatorClient }
@@ -48,7 +45,7 @@ func (c withoutRoutineWork) GetOperatorState() (*operatorv1.OperatorSpec, *opera
 
 // inertia says how long a condition is Degraded before the ClusterOperator is. A split brain does not wait (rule R17.1).
 var inertia = status.MustNewInertia(degradedInertia,
-	status.InertiaCondition{ConditionTypeMatcher: regexp.MustCompile("^" + restored.FormerDegraded + "$")}).Inertia
+	status.InertiaCondition{ConditionTypeMatcher: regexp.MustCompile("^(" + strings.Join(conditions.With(conditions.NoInertia), "|") + ")$")}).Inertia
 
 // gist changes when more than the messages of the ClusterOperator must change. The first Degraded condition counts, despite the inertia.
 func gist(client v1helpers.OperatorClient, versions status.VersionGetter) string {
@@ -76,11 +73,7 @@ func gist(client v1helpers.OperatorClient, versions status.VersionGetter) string
 }
 
 // keptConditions belong to controllers that only the stock operator has. OpenShift's tests require that they exist.
-var keptConditions = []string{
-	"BackingResourceControllerDegraded", "BootstrapTeardownDegraded", "ClusterMemberRemovalControllerDegraded",
-	"EnvVarControllerDegraded", "EtcdStaticResourcesDegraded", "FSyncControllerDegraded", "ResourceSyncControllerDegraded",
-	"ScriptControllerDegraded",
-}
+var keptConditions = conditions.With(conditions.Kept)
 
 // stockConditions returns a controller that keeps those conditions False, whatever the stock operator said last.
 func stockConditions() pass.Controller {
