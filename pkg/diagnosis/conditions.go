@@ -6,6 +6,7 @@ import (
 	"math"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -230,12 +231,28 @@ func (c *cluster) compare(k condition, f *Finding) {
 		f.Message = "the operator cannot reach etcd, although all members answer"
 		f.Remedy = "change no member. Check the pod network, NetworkPolicies and firewalls from openshift-etcd-operator to TCP port 2379 " +
 			"of the control-plane nodes, and the operator's client certificate; " + readOperatorLog
+	case c.isSuperseded(k):
+		f.Message += " is about a superseded revision"
+		f.Remedy = "change no member: every node runs a later revision. If the condition stays, " + readOperatorLog
 	case k.kind == "NodeControllerDegraded" && len(k.nodes) > 0:
 		f.Remedy = checkNode(k.nodes[0])
 	case allAnswer && k.kind == "EtcdMembersDegraded":
 		f.Message += ", although all voters answer now"
 	}
 	f.Message += ": " + quote(cmp.Or(k.message, k.reason))
+}
+
+var namesRevision = regexp.MustCompile(`(?:failing on|for) revision:? (\d+)`)
+
+// isSuperseded reports whether a condition is only about revisions of the etcd pod that all nodes have left behind.
+func (c *cluster) isSuperseded(k condition) bool {
+	newest, nodes := 0, cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status.NodeStatuses
+	for _, match := range namesRevision.FindAllStringSubmatch(k.message, -1) {
+		revision, _ := strconv.Atoi(match[1]) // One that is too large gives the largest.
+		newest = max(newest, revision)
+	}
+	return newest > 0 && len(nodes) > 0 &&
+		!slices.ContainsFunc(nodes, func(s operatorv1.NodeStatus) bool { return int(s.CurrentRevision) <= newest })
 }
 
 // outdatesOperator reports whether what this operator says may be from before a fault. It cannot write without quorum,

@@ -94,8 +94,17 @@ func (c *cluster) findExits() (all []exit) {
 	}
 	// etcd exits on a node until its member is added, and after it was removed for a replacement.
 	return slices.DeleteFunc(all, func(e exit) bool {
-		return c.removed(e.node) || c.joins(e.node) && c.changing() || c.replaced(e.node)
+		return c.removed(e.node) || c.joins(e.node) && c.changing() || c.replaced(e.node) ||
+			e.code() == "Crashed" && c.waitsToBeAdded(e.node)
 	})
+}
+
+// waitsToBeAdded reports whether the etcd of a node without a member exits, or may exit, for no other reason than that.
+// The stock pod gives up after a while, and no operator adds a member beside a voter that is down.
+func (c *cluster) waitsToBeAdded(node string) bool {
+	ended, _ := lastExit(c.etcdOn(node))
+	return c.listed && c.memberOn(node) == nil && c.notReady(node) == nil && ended.ExitCode != 0 &&
+		(len(c.voters(fails)) > 0 || strings.Contains(ended.Message, "not found in member list"))
 }
 
 // replaced reports whether the voter of a node was removed because its Machine is being deleted.

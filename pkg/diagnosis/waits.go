@@ -176,6 +176,9 @@ func (c *cluster) followUpdate(n *corev1.Node) *Wait {
 			return r.Object == "" && c.current(r.At) && evictedPod.MatchString(r.Text) && (alone || mentions(r.Text, n.Name))
 		})
 		w = c.followDrain(n.Name, cmp.Or(Citation{line.File, line.Text}, said)).behind(link)
+	case said.Text == "" && daemon("desiredDrain") == "" && n.Spec.Unschedulable && c.notReady(n.Name) == nil:
+		// A daemon that drains by itself records no request.
+		w = cmp.Or(cmp.Or(host, c.followGuard(n.Name)).behind(link), w)
 	case said.Text == "" || c.notReady(n.Name) != nil:
 		w = cmp.Or(host.behind(link), w)
 	}
@@ -239,18 +242,23 @@ func (c *cluster) followHost(node string) (w *Wait) {
 	})
 	machine, _ := c.machineOf(node)
 	machineError := Citation{"Machine " + machine, ptr.Deref(c.Machines[machine].Status.ErrorMessage, "")}
+	ifLost := ". If the host is lost for good, see {repair}"
+	if c.lostQuorum() {
+		// No member can be replaced then.
+		ifLost = ""
+	}
 	fatal := c.fatalIn(cmp.Or(c.logOf(node), &Log{}))
 	switch ready, pod := c.notReady(node), c.podOn(node); {
 	case cause != nil && !c.works(node):
 		w = endsAt(cause.Message, "follow the finding "+cause.Code)
 	case ready != nil:
-		w = endsAt("its Node is NotReady", c.fill("check that the host runs, and read the kubelet's log: `{host} journalctl -u kubelet -n 200`", node),
+		w = endsAt("its Node is NotReady", c.fill("check that the host runs, and read the kubelet's log: `{host} journalctl -u kubelet -n 200`"+ifLost, node),
 			machineError, c.cite(SourceNodes, "%s", ready.Message))
 		if state := c.Machines[machine].Annotations["machine.openshift.io/instance-state"]; among("stopped terminated deallocated poweredoff shutoff", strings.ToLower(state)) {
 			w.Chain[0] = "its instance is " + state
 		}
 	case node != "" && c.node(node) == nil && c.read(SourceNodes) && node != facts.BootstrapMember:
-		w = endsAt("its Node is gone", c.fill("find out whether its host still exists, and see {repair}", node), machineError)
+		w = endsAt("its Node is gone", c.fill("find out whether its host still exists"+ifLost, node), machineError)
 	case fatal != nil && c.crashLoops(node) && c.current(fatal.At):
 		// The exits of a member that is joining have no finding.
 		w = endsAt("etcd on "+node+" exits", "act on that message", Citation{c.logOf(node).File, fatal.Text})
@@ -325,6 +333,9 @@ func (c *cluster) followJoin(node string) *Wait {
 	if c.OperatorWaits[Change{Join, node}] != "" && c.notReady(node) == nil && c.etcdOn(node).State.Running != nil {
 		// The probes of a learner fail while it receives its snapshot. The operator knows how far that is.
 		host = nil
+	}
+	if c.waitsToBeAdded(node) && c.exitOf(node) == nil {
+		host = cmp.Or(c.followDownVoter(node), c.followOperator(Join, node), host)
 	}
 	w := cmp.Or(cmp.Or(c.followTransfer(node), host, c.followInstaller(node), c.followDownVoter(node), c.followOperator(Join, node)).behind(link),
 		endsAt(link, readOperatorLog))

@@ -95,6 +95,12 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 	masterPool := func(fields string) func(*gather) {
 		return withFile("cluster-scoped-resources/machineconfiguration.openshift.io/machineconfigpools/master.yaml", "metadata: {name: master}\n"+fields)
 	}
+	givesUp := withFile("namespaces/openshift-etcd/pods/d/d.yaml", `{metadata: {name: etcd-node-d, labels: {app: etcd}}, spec: {nodeName: node-d},
+ status: {conditions: [{type: Ready, status: "False", lastTransitionTime: "`+longAgo+`"}], containerStatuses: [{name: etcd,
+ state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, message: "not found in member list\ntimed out"}}}]}}`)
+	atRevision5 := func(g *gather) {
+		g.set(etcdResource, strings.ReplaceAll(g.get(etcdResource), "Revision: 1", "Revision: 5"))
+	}
 	longNames := func(g *gather) {
 		for _, name := range []string{"c", "d"} {
 			g.replace(machinesAt+name+".yaml", "name: machine-", "name: production-europe-x7z2p-master-8kq4d-")
@@ -171,7 +177,11 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 			withFile("namespaces/openshift-etcd/pods/i/i.yaml",
 				`{metadata: {name: installer-9-node-b, creationTimestamp: "`+longAgo+`"}, spec: {nodeName: node-b}, status: {phase: Pending}}`),
 		}, `pending on node-b -> its installer is Pending`},
-		{edits{deleted}, changes{strayMember}, `^AT RISK: split brain`},
+		{edits{deleted, ft.NewNode(ft.D), ft.HostDead(ft.C, time.Hour)}, changes{givesUp}, `Deleting.* its Node is NotReady`},
+		{edits{deleted, ft.NewNode(ft.D)}, changes{givesUp, degraded("ClusterMemberControllerDegraded: why")}, `node-d has no member -> .*"why"`},
+		{edits{ft.Cordoned(ft.B), closed}, changes{rebooting(0)}, `node-b updating -> etcd's guard budget`},
+		{nil, changes{degraded("NodeInstallerDegraded: 1 nodes are failing on revision 1: x"), atRevision5}, `about a superseded revision`},
+		{nil, changes{degraded("NodeInstallerDegraded: failing on revision 1: x; failing on revision 5: y"), atRevision5}, `^AT RISK: NodeInstallerDegraded: `},
 
 		{nil, changes{degraded(`StaticPodsDegraded: pods "etcd-old-1" not found`)}, `about old-1, which no longer exists`},
 		{nil, changes{degraded(`ADegraded: node old-1 not found`)}, `about old-1, which no longer exists`},
