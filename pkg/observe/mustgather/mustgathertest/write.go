@@ -199,7 +199,7 @@ func configMap(name, namespace string, data object) object {
 func (w *writer) brokenLinks() object {
 	lines, peers := object{}, map[facts.MemberID][]object{}
 	for _, l := range facts.NewView(w.s).BrokenLinks() {
-		peers[l.From] = append(peers[l.From], object{"to": l.To.String(), "error": l.Error})
+		peers[l.From] = append(peers[l.From], object{"to": l.To.String(), "error": l.Error, "weakness": l.Weakness})
 		// Strings can always be encoded.
 		line, _ := json.Marshal(object{"brokenLinks": peers[l.From]})
 		lines[l.From.String()] = string(line)

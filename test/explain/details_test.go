@@ -1,0 +1,25 @@
+package explain
+
+import (
+	"testing"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	ft "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+)
+
+// The lab's scenarios look for these words, and take too long to show that one has changed.
+func TestTheDetailsHaveWhatScenariosLookFor(t *testing.T) {
+	for want, edits := range map[string][]ft.Edit{
+		brokenLink:                   {ft.Cut(ft.B, ft.C)},
+		"drops those of full size":   {ft.Cut(ft.B, ft.C), ft.Link(ft.B, ft.C, func(l *facts.Link) { l.Weakness = facts.WeakSize })},
+		"the disk of node-b is full": {ft.Member(ft.B, func(m *facts.Member) { m.Weakness = facts.WeakFullDisk })},
+		" HOLD ":                     {ft.Held(ft.B)},
+		"machine-b has authoritative API: ClusterAPI": {ft.Machine(ft.B, func(m *facts.Machine) { m.ClusterAPI = true })},
+		"EtcdDisabled": {ft.Unhealthy(ft.B, time.Hour), ft.Node(ft.B, func(n *facts.Node) { n.Etcd.Cause = facts.HostDisabled })},
+	} {
+		g := ourGather(t, edits...)
+		g.publish(edits...)
+		g.says("", want, "!oc delete", "!STOCK")
+	}
+}
