@@ -12,3 +12,4 @@ our_files '*.go' | xargs -0 -r "$("$GO" env GOROOT)/bin/gofmt" -w
 if [[ -d hack/gendocs ]]; then
 	"$GO" run ./hack/gendocs
 fi
+"$GO" test ./pkg/internal/conditions -run TestTheManualFollowsTheTable -update

@@ -31,7 +31,7 @@ func run(root string, check bool) error {
 	if len(wrong) > 0 {
 		return errors.New(strings.Join(wrong, "\n"))
 	}
-	return errors.Join(writeOrCompare(filepath.Join(root, reasonsFile), render(reason.Entries), check), writeConditions(root, check))
+	return writeOrCompare(filepath.Join(root, reasonsFile), render(reason.Entries), check)
 }
 
 // documentFaults checks what people wrote against the code.

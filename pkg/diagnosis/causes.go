@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/openshift/cluster-etcd-operator/internal/conditions"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/conditions"
 )
 
 // Codes that several checks use.

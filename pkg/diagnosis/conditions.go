@@ -14,8 +14,8 @@ import (
 	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/openshift/cluster-etcd-operator/internal/conditions"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/conditions"
 )
 
 // ClusterOperatorCondition is the code of findings about conditions of ClusterOperator etcd.

@@ -17,7 +17,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/openshift/cluster-etcd-operator/internal/conditions"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
@@ -27,6 +26,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/conditions"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 

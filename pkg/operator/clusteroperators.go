@@ -11,8 +11,8 @@ import (
 	"github.com/openshift/library-go/pkg/operator/status"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 
-	"github.com/openshift/cluster-etcd-operator/internal/conditions"
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/conditions"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/members"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/restored"

@@ -1,13 +1,13 @@
-package main
+package conditions
 
 import (
+	"flag"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/openshift/cluster-etcd-operator/internal/conditions"
+	"testing"
 )
 
 // usersOfConditions have tables of conditions, or the command of a rollback.
@@ -18,36 +18,41 @@ var usersOfConditions = []string{
 
 var rollbackFilter = regexp.MustCompile(`select\(\.type \| test\("\(Degraded[^"]*"`)
 
-// writeConditions writes or checks the parts of those files that come from package conditions.
-func writeConditions(root string, check bool) error {
+var update = flag.Bool("update", false, "rewrite what is generated from the table")
+
+func TestTheManualFollowsTheTable(t *testing.T) {
 	for _, name := range usersOfConditions {
-		file, pattern := filepath.Join(root, name), rollbackPattern()
+		file, pattern := filepath.Join("../../..", name), rollbackPattern()
 		content, err := os.ReadFile(file)
 		if err != nil {
-			return err
+			t.Fatal(err)
 		}
 		if strings.HasSuffix(name, ".yaml") {
 			pattern = strings.ReplaceAll(pattern, "$", "$$")
 		}
 		text := rollbackFilter.ReplaceAllLiteralString(string(content), `select(.type | test("`+pattern+`"`)
-		for _, g := range conditions.Groups {
+		for _, g := range Groups {
 			heading := "## " + g.Title + "\n\n"
 			text = regexp.MustCompile(heading+`(\|.*\n)+`).ReplaceAllLiteralString(text, heading+conditionTable(g.Entries))
 		}
-		if err := writeOrCompare(file, text, check); err != nil {
-			return err
+		if text == string(content) {
+			continue
+		}
+		if !*update {
+			t.Errorf("%s is stale: make update", name)
+		} else if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
 		}
 	}
-	return nil
 }
 
 // rollbackPattern matches all conditions that the stock operator would not update. It writes its own Degraded and
 // Progressing conditions again.
 func rollbackPattern() string {
 	endings := []string{"Degraded", "Progressing"}
-	for _, g := range conditions.Groups {
+	for _, g := range Groups {
 		for _, e := range g.Entries {
-			if !e.Is(conditions.Stock) && !slices.ContainsFunc(endings, func(end string) bool { return strings.HasSuffix(e.Type, end) }) {
+			if !e.Is(Stock) && !slices.ContainsFunc(endings, func(end string) bool { return strings.HasSuffix(e.Type, end) }) {
 				endings = append(endings, strings.TrimPrefix(e.Type, "Etcd"))
 			}
 		}
@@ -55,7 +60,7 @@ func rollbackPattern() string {
 	return "(" + strings.Join(endings, "|") + ")$"
 }
 
-func conditionTable(entries []conditions.Entry) string {
+func conditionTable(entries []Entry) string {
 	var rows, types string
 	for _, e := range slices.Backward(entries) {
 		if types = ", `" + e.Type + "`" + types; e.Meaning != "" {
@@ -63,4 +68,15 @@ func conditionTable(entries []conditions.Entry) string {
 		}
 	}
 	return "| condition | True means |\n| --- | --- |\n" + rows
+}
+
+func TestARollbackRemovesWhatTheStockOperatorWouldNotUpdate(t *testing.T) {
+	for name, want := range map[string]bool{
+		"EtcdDiskSlow": true, "EtcdHoldInForce": true, "EtcdQuorumInOneZone": true, "ExplanationControllerDegraded": true,
+		"EtcdRunningInCluster": false, "EtcdBootstrapMemberRemoved": false, "StaticPodsAvailable": false,
+	} {
+		if got := regexp.MustCompile(rollbackPattern()).MatchString(name); got != want {
+			t.Errorf("%s is removed: %t", name, got)
+		}
+	}
 }

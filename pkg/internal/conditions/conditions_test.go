@@ -28,7 +28,7 @@ func TestTheConditionsOfEachControllerAreDeclared(t *testing.T) {
 	declared += "{BackupController {EtcdEndpointsController {SizeController"
 	controllers := regexp.MustCompile(`[Nn]ame += "(\w+Controller)"`)
 	for _, pattern := range []string{"operator/*.go", "operator/*/*.go", "internal/operator/*/*.go"} {
-		files, _ := filepath.Glob("../../pkg/" + pattern) // The patterns are valid.
+		files, _ := filepath.Glob("../../" + pattern) // The patterns are valid.
 		for _, file := range files {
 			source, err := os.ReadFile(file)
 			if err != nil {
