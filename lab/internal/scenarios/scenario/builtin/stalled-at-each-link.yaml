@@ -3,7 +3,7 @@ about: A replacement and a drain stall at one link after the other; the first li
 control-planes: 3
 operator-pod: true
 operator-on: master-2
-load: {clients: 4, writes: 12}
+load: {clients: 4, writes: 200}
 min-voters: 2
 gone: [master-0]
 deadline: 20m
