@@ -80,6 +80,8 @@ func TestOneFileIsReadByItsContent(t *testing.T) {
 		{`{"kind":"NodeList","items":[{` + notReady + `]}`, `Node n is NotReady`},
 		{`{"kind":"Service"}` + "\n" + `{"kind":"Node",` + notReady, `Node n is NotReady`},
 
+		{lines(`{"error":"why","level":"fatal","msg":"it failed","ts":"TIME"}`, 1, g.at), `"it failed: why"`},
+		{strings.NewReplacer("\n", "\r", " ", "\u00a0").Replace(memberTable + healthTable), `member m3 is down`},
 		{fatal("wal: max entry size limit exceeded"), `exits: "failed`},
 		{fatal("no such device"), `exits: "failed to open database: no such device"`},
 		{fatal("checksum error"), `its data is damaged`},

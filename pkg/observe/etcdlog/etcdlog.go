@@ -261,9 +261,9 @@ func (m *Member) count(e record, at time.Time) {
 		if !bytes.Contains(e.message, []byte(`"remote-peer-active":false`)) {
 			m.keep(e, diagnosis.Line{Level: level, Text: e.text(), Peer: e.peer(), At: at})
 		}
-		m.identify(idOf(after(e.message, `"local-member-id":`)), at)
+		m.identify(idOf(after(e.line, `"local-member-id":`)), at)
 	} else if begins(e.message, "published local member") {
-		m.identify(idOf(after(e.message, `"local-member-id":`)), at)
+		m.identify(idOf(after(e.line, `"local-member-id":`)), at)
 	}
 }
 
@@ -312,7 +312,7 @@ func (m *Member) event(e record, l diagnosis.Line) {
 			return
 		}
 	case diagnosis.Restart:
-		m.log.Member = cmp.Or(unquoted(after(e.message, `"name":`)), m.log.Member)
+		m.log.Member = cmp.Or(unquoted(after(e.line, `"name":`)), m.log.Member)
 		m.log.Note(l)
 	case diagnosis.ClockDrift, diagnosis.SnapshotFailed:
 		l.Peer = e.peer()

@@ -18,7 +18,7 @@ const maxText = 1000
 // record is a line that etcd wrote.
 type record struct {
 	line []byte
-	// message is the line from its message on.
+	// message is the line from its message on. Fields are looked for in the whole line: `jq -S` puts some before it.
 	message []byte
 	// plain says that it is not JSON, but in the format of etcd 3.4 and earlier, or from Go's runtime.
 	plain bool
@@ -170,12 +170,12 @@ func (e record) text() string {
 	}
 	text := unquoted(e.message)
 	for _, key := range []string{`"error":`, `"alarm":`, `"reason":`, `"output":`} {
-		if why := unquoted(after(e.message, key)); why != "" {
+		if why := unquoted(after(e.line, key)); why != "" {
 			text += ": " + why
 			break
 		}
 	}
-	if client := unquoted(after(e.message, `"remote-addr":`)); client != "" {
+	if client := unquoted(after(e.line, `"remote-addr":`)); client != "" {
 		text += " (from " + client + ")"
 	}
 	return text
@@ -186,7 +186,7 @@ var plainPeer = regexp.MustCompile(`(?:peer|member|with|to|dial) ([0-9a-f]{12,16
 // peer returns the other member that the record is about, or 0.
 func (e record) peer() uint64 {
 	if !e.plain {
-		return cmp.Or(idOf(after(e.message, `peer-id":`)), idOf(after(e.message, `"remote-member-id":`)))
+		return cmp.Or(idOf(after(e.line, `peer-id":`)), idOf(after(e.line, `"remote-member-id":`)))
 	}
 	if match := plainPeer.FindSubmatch(e.message); match != nil {
 		return idOf(match[1])
@@ -211,7 +211,7 @@ func (e record) took(field, words string) time.Duration {
 	if e.plain {
 		return durationOf(plainDuration.Find(after(e.message, words)))
 	}
-	return durationOf(value(after(e.message, field)))
+	return durationOf(value(after(e.line, field)))
 }
 
 // isProbe reports whether a slow request is a health check: a read of the key "health", or that of /readyz and /health,

@@ -24,6 +24,8 @@ var (
 	kindField = regexp.MustCompile(`(?m)^(?:kind: |\s*"kind": "|\{.*?"kind": ?")(\w+)|^items:|\A\s+apiVersion: `)
 	// prompt matches the lines of a shell or of Markdown that are pasted with the output of a command.
 	prompt = regexp.MustCompile(`(?m)^(?:(?:(?:[\w\[(~].*)?[$#%>❯] +)?(?:oc|kubectl|omc|omg|cat) .*|(?:\$|[\w\[].*[$#]) ?|\x60{3}\w*)$`)
+	// pasted undoes what terminals and browsers make of line ends and spaces.
+	pasted = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u00a0", " ")
 	// forPeople matches the tables of `oc get`, and `oc describe`.
 	forPeople = regexp.MustCompile(`(?m)^(NAME(SPACE)? {2,}[A-Z]|Name: {2,})`)
 	// answerStart matches where each JSON answer of etcdctl begins.
@@ -50,7 +52,7 @@ func (c *collector) looseFile(name string, from *unpack.Archive, alone bool) err
 	}
 	in := bufio.NewReaderSize(from.Text(maxLogBytes), 256<<10)
 	head, _ := in.Peek(in.Size()) // An error shows again below.
-	head = bytes.ReplaceAll(head, []byte("\r\n"), []byte("\n"))
+	head = []byte(pasted.Replace(string(head)))
 	at := location{base: ".", name: name, layout: hosts}
 	g := c.candidate(at, ".")
 	if byHand && len(head) < in.Size()/2 {
