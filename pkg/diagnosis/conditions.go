@@ -6,6 +6,7 @@ import (
 	"math"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/conditions"
 )
 
 // ClusterOperatorCondition is the code of findings about conditions of ClusterOperator etcd.
@@ -28,28 +30,15 @@ type condition struct {
 	nodes []string
 }
 
-// expected says, by the end of a condition's type, which status it should have, and what another one means.
-var expected = []struct {
-	suffix, status string
-	severity       Severity
-}{
-	{"Available", "True", Critical}, {"Degraded", "False", Warning}, {"DatabaseFillsUp", "False", Warning},
-	{"Upgradeable", "True", Info}, {"Progressing", "False", Info}, {"BackupsCurrent", "True", Info}, {"BackupHistoryShort", "False", Info},
-	{"DiskSlow", "False", Warning}, {"JournalCurrent", "True", Info},
-}
+func (k condition) is(t conditions.Trait) bool { return conditions.Lookup(k.kind).Is(t) }
 
 // severity is empty for a condition that is as it should be.
 func (k condition) severity() Severity {
-	if (k.kind == "EtcdOffsiteBackupsCurrent" || k.kind == "EtcdJournalCurrent" || k.kind == "EtcdDiskSlow") && k.status == "Unknown" {
-		// Off-site copies and the journal are optional, and sync times are unknown for minutes after each restart.
+	e := conditions.Lookup(k.kind)
+	if k.status == e.Good || k.status == "Unknown" && e.Is(conditions.Optional) {
 		return ""
 	}
-	for _, e := range expected {
-		if strings.HasSuffix(k.kind, e.suffix) && k.status != e.status {
-			return e.severity
-		}
-	}
-	return ""
+	return Severity(e.Severity)
 }
 
 // aboutHealth reports whether a condition says nothing but which members are healthy. The ClusterOperator's reason
@@ -89,7 +78,7 @@ func (k condition) followsRestart() bool {
 	}
 	return !slices.ContainsFunc(names, func(name string) bool {
 		name, _, _ = strings.Cut(strings.TrimSuffix(name, "Degraded"), "_")
-		return !among("NodeController EtcdMembers StaticPods GuardController EtcdEndpoints ClusterMemberController DefragController", name)
+		return !conditions.Lookup(name + "Degraded").Is(conditions.FollowsRestart)
 	})
 }
 
@@ -127,15 +116,15 @@ var (
 	availableCount = regexp.MustCompile(`(\d+ of )?\d+ members are available`)
 	// ofController matches what library-go puts before each line that it copies to a ClusterOperator.
 	ofController = regexp.MustCompile(`(?:^|\s)([A-Z]\w*(?:Degraded|Available|Progressing|Upgradeable)):\s`)
-	// onlyOurs matches the conditions that the stock operator neither updates nor removes.
-	onlyOurs = regexp.MustCompile(`^Etcd(Backup|Database|Disk|Former|Hold|Journal|Offsite|PeerLinks|Restore|EndpointsController)|` +
-		`^(Comparison|Explanation|Leader|OffsiteBackup|OperatorDeployment)Controller|ControllerProgressing$`)
 	// filler matches what the stock operator says before a node's reason, and of the members that are healthy.
 	filler    = regexp.MustCompile(`The master nodes not ready: | since [\d :-]+ \+0000 UTC|\{Member:[^{}]*Healthy:true[^{}]*\} ?`)
-	namesNode = regexp.MustCompile(`(?:\bnodes? "|\bnode/|\b(?:on|for) node:? "?)([a-z0-9][a-z0-9.-]*[a-z0-9])|, ([a-z0-9.-]+) is unhealthy`)
+	namesNode = regexp.MustCompile(`(?:\bnodes? "|\bnode/|\b[Nn]ode:? "?)([a-z0-9][a-z0-9.-]*[a-z0-9])|, ([a-z0-9.-]+) is unhealthy|` +
+		`\b[Pp]ods?(?: "|/)(?:etcd-(?:guard-)?|installer-\d+-(?:retry-\d+-)?)([a-z0-9][a-z0-9.-]*[a-z0-9])`)
 	// namesSecret matches the certificates of a node, and notNode the addresses and CA bundles that would pass for its name.
 	namesSecret = regexp.MustCompile(`\betcd-(?:peer|serving-metrics|serving)-([a-z0-9][a-z0-9.-]*[a-z0-9])`)
 	notNode     = regexp.MustCompile(`\b\d+(\.\d+){3}\b|\b[0-9a-f]+:[0-9a-f]*:|\betcd-(peer-client|serving)-ca\b|\.(crt|key)\b`)
+	// notNodeName matches counts, and what follows "etcd-" in the names of pods that belong to no node.
+	notNodeName = regexp.MustCompile(`^(\d+$|(operator|backup|quorum|host|files|offsite)-)`)
 	noClient    = regexp.MustCompile(`cached client|etcd client|create client|(dial|connect).*:2379|` +
 		`(?i:member ?list|(list|get|retriev)[a-z ]*member).*(deadline exceeded|timeout|timed out)`)
 )
@@ -146,7 +135,7 @@ func (c *cluster) readConditions() (all []condition) {
 	add := func(k condition) {
 		switch same := facts.Find(all, func(o condition) bool { return o.kind == k.kind }); {
 		case k.severity() == "":
-		case c.HandedBack && onlyOurs.MatchString(k.kind):
+		case c.HandedBack && !k.is(conditions.Stock):
 			leftOver = append(leftOver, k.kind)
 		case same == nil:
 			all = append(all, k)
@@ -194,7 +183,7 @@ func (c *cluster) nodesIn(message string) (nodes []string) {
 	}
 	for _, match := range namesNode.FindAllStringSubmatch(text, -1) {
 		// A plain word is more likely prose than a name.
-		if name := match[1] + match[2]; strings.ContainsAny(match[0], `",-.0123456789`) {
+		if name := match[1] + match[2] + match[3]; strings.ContainsAny(match[0], `",-.0123456789`) && !notNodeName.MatchString(name) {
 			nodes = append(nodes, name)
 		}
 	}
@@ -242,10 +231,28 @@ func (c *cluster) compare(k condition, f *Finding) {
 		f.Message = "the operator cannot reach etcd, although all members answer"
 		f.Remedy = "change no member. Check the pod network, NetworkPolicies and firewalls from openshift-etcd-operator to TCP port 2379 " +
 			"of the control-plane nodes, and the operator's client certificate; " + readOperatorLog
+	case c.isSuperseded(k):
+		f.Message += " is about a superseded revision"
+		f.Remedy = "change no member: every node runs a later revision. If the condition stays, " + readOperatorLog
+	case k.kind == "NodeControllerDegraded" && len(k.nodes) > 0:
+		f.Remedy = checkNode(k.nodes[0])
 	case allAnswer && k.kind == "EtcdMembersDegraded":
 		f.Message += ", although all voters answer now"
 	}
 	f.Message += ": " + quote(cmp.Or(k.message, k.reason))
+}
+
+var namesRevision = regexp.MustCompile(`(?:failing on|for) revision:? (\d+)`)
+
+// isSuperseded reports whether a condition is only about revisions of the etcd pod that all nodes have left behind.
+func (c *cluster) isSuperseded(k condition) bool {
+	newest, nodes := 0, cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status.NodeStatuses
+	for _, match := range namesRevision.FindAllStringSubmatch(k.message, -1) {
+		revision, _ := strconv.Atoi(match[1]) // One that is too large gives the largest.
+		newest = max(newest, revision)
+	}
+	return newest > 0 && len(nodes) > 0 &&
+		!slices.ContainsFunc(nodes, func(s operatorv1.NodeStatus) bool { return int(s.CurrentRevision) <= newest })
 }
 
 // outdatesOperator reports whether what this operator says may be from before a fault. It cannot write without quorum,
@@ -254,7 +261,7 @@ func (c *cluster) outdatesOperator() bool {
 	return !c.Stock && (c.lostQuorum() || len(splitBrain(c))+len(revisionsDiffer(c)) > 0)
 }
 
-func conditions(c *cluster) []Finding {
+func badConditions(c *cluster) []Finding {
 	var found []Finding
 	outdated := c.outdatesOperator()
 	var messages []string
@@ -285,7 +292,7 @@ func conditions(c *cluster) []Finding {
 			f.Remedy = keepMembers + ". Check `etcdctl endpoint status --cluster` on each control-plane host"
 		case k.source == SourceClusterOperator:
 			f.Code = ClusterOperatorCondition
-		case strings.HasSuffix(k.kind, "Degraded") && transient(k.kind) && !k.since.IsZero() && c.changing() && c.within(degradedInertia+c.Took, k.since):
+		case strings.HasSuffix(k.kind, "Degraded") && !k.is(conditions.Lasting) && !k.since.IsZero() && c.changing() && c.within(degradedInertia+c.Took, k.since):
 			f.Severity = Info
 		}
 		if f.Severity == Warning && c.restarting() && k.followsRestart() && c.within(restartTimeout+c.Took, k.since) {
@@ -316,8 +323,3 @@ func conditions(c *cluster) []Finding {
 }
 
 func lastClause(message string) string { return message[strings.LastIndex(message, ": ")+1:] }
-
-// transient reports whether a planned restart or a joining member can make a condition Degraded for a moment.
-func transient(kind string) bool {
-	return !strings.HasPrefix(kind, "Comparison") && !strings.Contains(kind, "Backup") && kind != linksDegraded
-}

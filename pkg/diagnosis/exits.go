@@ -94,8 +94,17 @@ func (c *cluster) findExits() (all []exit) {
 	}
 	// etcd exits on a node until its member is added, and after it was removed for a replacement.
 	return slices.DeleteFunc(all, func(e exit) bool {
-		return c.removed(e.node) || c.joins(e.node) && c.changing() || c.replaced(e.node)
+		return c.removed(e.node) || c.joins(e.node) && c.changing() || c.replaced(e.node) ||
+			e.code() == "Crashed" && c.waitsToBeAdded(e.node)
 	})
+}
+
+// waitsToBeAdded reports whether the etcd of a node without a member exits, or may exit, for no other reason than that.
+// The stock pod gives up after a while, and no operator adds a member beside a voter that is down.
+func (c *cluster) waitsToBeAdded(node string) bool {
+	ended, _ := lastExit(c.etcdOn(node))
+	return c.listed && c.memberOn(node) == nil && c.notReady(node) == nil && ended.ExitCode != 0 &&
+		(len(c.voters(fails)) > 0 || strings.Contains(ended.Message, "not found in member list"))
 }
 
 // replaced reports whether the voter of a node was removed because its Machine is being deleted.
@@ -115,7 +124,13 @@ func stoppedAt(l *Log) time.Time {
 // notRestarted finds hosts on which etcd was stopped well before their sosreport was made.
 func notRestarted(c *cluster) (found []Finding) {
 	for _, l := range c.Logs {
-		at := stoppedAt(l)
+		at, how := stoppedAt(l), " was stopped "
+		// A power cut or a kill logs nothing. An etcd that runs logs the API server's compactions, every five minutes.
+		// A log that seems to be years old is from the journal, which shows no year.
+		silence := l.Host.At.Sub(l.To)
+		if at.IsZero() && l.Host.Kubelet.Text != "" && silence > restartTimeout && silence < 365*24*time.Hour && c.exitOf(l.Member) == nil {
+			at, how = l.To, " last logged "
+		}
 		// The abbreviation of a time zone is ambiguous, so a local date is not known.
 		undated := l.Host.At.IsZero() && l.Host.Kubelet.Text != ""
 		if at.IsZero() || !undated && l.Host.At.Sub(at) < 5*time.Minute || c.works(l.Member) {
@@ -123,8 +138,8 @@ func notRestarted(c *cluster) (found []Finding) {
 		}
 		f := Finding{
 			Code: "NotRestarted", Severity: Critical, Members: []string{l.Member}, Remedy: c.logsOf(l.Member, "etcd") + ". " + keepData,
-			Message:  "etcd on " + l.Member + " was stopped " + age(l.Host.At.Sub(at)) + " ago",
-			Evidence: []Citation{{l.File, "it ends with a shutdown at " + stamp(at) + ", and the host's date is " + stamp(l.Host.At)}},
+			Message:  "etcd on " + l.Member + how + age(l.Host.At.Sub(at)) + " ago",
+			Evidence: []Citation{{l.File, "it ends at " + stamp(at) + ", and the host's date is " + stamp(l.Host.At)}},
 		}
 		if undated {
 			f.Severity, f.Message = Warning, "etcd on "+l.Member+" was stopped at "+stamp(at)

@@ -136,8 +136,11 @@ func (m *Member) Read(name string, from io.Reader) error {
 // unwrapped returns the line of etcd that Docker, the journal, a log store or a supervisor such as k0s has quoted in one
 // of its own. A damaged line is skipped.
 func unwrapped(line []byte) []byte {
-	if bytes.Contains(line[:min(len(line), 64)], []byte(`{"level"`)) {
+	if bytes.Contains(line[:min(len(line), 64)], []byte(`{"level"`)) && bytes.Contains(line[:min(len(line), 96)], []byte(`"ts":`)) {
 		return line
+	}
+	if _, cell, inCSV := bytes.Cut(line, []byte(`"{""`)); inCSV {
+		return append([]byte(`{"`), bytes.ReplaceAll(cell, []byte(`""`), []byte(`"`))...)
 	}
 	if bytes.Contains(line, []byte(`"__REALTIME_TIMESTAMP"`)) {
 		var entry struct {
@@ -258,9 +261,9 @@ func (m *Member) count(e record, at time.Time) {
 		if !bytes.Contains(e.message, []byte(`"remote-peer-active":false`)) {
 			m.keep(e, diagnosis.Line{Level: level, Text: e.text(), Peer: e.peer(), At: at})
 		}
-		m.identify(idOf(after(e.message, `"local-member-id":`)), at)
+		m.identify(idOf(after(e.line, `"local-member-id":`)), at)
 	} else if begins(e.message, "published local member") {
-		m.identify(idOf(after(e.message, `"local-member-id":`)), at)
+		m.identify(idOf(after(e.line, `"local-member-id":`)), at)
 	}
 }
 
@@ -309,7 +312,7 @@ func (m *Member) event(e record, l diagnosis.Line) {
 			return
 		}
 	case diagnosis.Restart:
-		m.log.Member = cmp.Or(unquoted(after(e.message, `"name":`)), m.log.Member)
+		m.log.Member = cmp.Or(unquoted(after(e.line, `"name":`)), m.log.Member)
 		m.log.Note(l)
 	case diagnosis.ClockDrift, diagnosis.SnapshotFailed:
 		l.Peer = e.peer()
