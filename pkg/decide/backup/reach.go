@@ -1,7 +1,6 @@
 package backup
 
 import (
-	"math"
 	"slices"
 	"strconv"
 	"time"
@@ -94,18 +93,18 @@ func (s Situation) bases(made Backup) []Backup {
 		// The first backup of a turn takes over when it is no longer the newest.
 		earlier := s
 		earlier.Now = s.Now.Add(-Every)
-		turn, hours = earlier.turn(time.Duration(hours)*time.Hour*3/2), math.MaxInt64
+		turn = earlier.turn(time.Duration(hours) * time.Hour * 3 / 2)
 	} else if hours == 0 {
 		// There may still be room for one base, which then stays as long as its journal fits.
 		hours = keptHours
 	}
 	var next, first Backup
 	for _, b := range s.Backups {
-		switch {
+		switch oldEnough := !inTurns && s.age(b) >= hours; {
 		case !b.Journaled, b.Time.Before(turn), b.Time.After(s.Now), b.Cluster != made.Cluster, b.LacksKeys && !made.LacksKeys:
-		case s.age(b) >= hours && b.Time.After(first.Time):
+		case oldEnough && b.Time.After(first.Time):
 			first = b
-		case s.age(b) < hours && (next.Name == "" || b.Time.Before(next.Time)):
+		case !oldEnough && (next.Name == "" || b.Time.Before(next.Time)):
 			next = b
 		}
 	}
