@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"reflect"
+	"slices"
 	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
@@ -109,6 +110,13 @@ func (c *controller) confirmAndCarryOut(ctx context.Context, p *pass.Pass, first
 	if c.Clock.Since(p.Snapshot.ObservedAt) > fresh {
 		return pass.Outdated("the health of the members was read more than " + fresh.String() + " ago")
 	}
+	if slices.ContainsFunc(first.Create, func(w installerPod) bool { return w.Permit.Member() == 0 }) {
+		unlock, err := c.LockLearners()
+		if err != nil {
+			return err
+		}
+		defer unlock()
+	}
 	again, err := c.Confirm(ctx, p)
 	if err != nil {
 		return err
@@ -163,7 +171,8 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, wanted *plan) e
 	return cmp.Or(c.Restart(ctx, p, restarted(p, wanted), write), unmade)
 }
 
-// restarted returns the voter that has a target or gets a pod in a plan; 0 for none.
+// restarted returns the voter that has a target or gets a pod in a plan, else a learner that gets a pod, else 0. The
+// learner counts so that no promotion comes before a pod that is created late.
 func restarted(p *pass.Pass, wanted *plan) (voter facts.MemberID) {
 	view := facts.NewView(&p.Snapshot)
 	for _, s := range wanted.Statuses {
@@ -172,6 +181,9 @@ func restarted(p *pass.Pass, wanted *plan) (voter facts.MemberID) {
 		}
 	}
 	for _, w := range wanted.Create {
+		if _, m := view.MemberOn(facts.NodeName(w.Node)); m != nil {
+			voter = cmp.Or(voter, m.ID)
+		}
 		voter = cmp.Or(w.Permit.Member(), voter)
 	}
 	return voter

@@ -1,6 +1,7 @@
 package installer
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -295,5 +296,22 @@ func TestAPlanThatCanRestartAVoterNamesIt(t *testing.T) {
 		if got := restarted(p, &test.plan); got != test.want {
 			t.Errorf("%s: got %s, want %s", about, got, test.want)
 		}
+	}
+}
+
+// R10.2, R10.6
+func TestTheInstallOfALearnerIsKeptApartFromItsPromotion(t *testing.T) {
+	h, p := newHosts(t), members()
+	learner := &p.Snapshot.Members[1]
+	learner.Learner, p.Snapshot.ObservedAt = true, h.clock.Now()
+	install := &plan{Create: []installerPod{{Node: learner.Name}}}
+	if got := restarted(p, install); got != learner.ID {
+		t.Errorf("the open call is of member %s, want %s", got, learner.ID)
+	}
+	_, err := h.LockLearners()
+	h.must(err)
+	_, locked := h.LockLearners()
+	if err := h.confirmAndCarryOut(t.Context(), p, install, h.clock.Now()); locked == nil || !errors.Is(err, locked) {
+		t.Errorf("during a promotion: got %v, want %v", err, locked)
 	}
 }

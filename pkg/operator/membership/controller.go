@@ -113,6 +113,13 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 	if change.Through == 0 && d.Action == membership.PromoteLearner {
 		return waitFor(d, reason.LeaderUnknown)
 	}
+	if d.Action == membership.PromoteLearner {
+		unlock, err := c.LockLearners()
+		if err != nil {
+			return postpone(d, err, r)
+		}
+		defer unlock()
+	}
 	now, err := c.Confirm(ctx, p)
 	if err == nil && !isSameChange(d, &now.Membership) {
 		err = now.WhyNotConfirmed()

@@ -43,8 +43,18 @@ func TestEachChangeIsMadeOnceAndReported(t *testing.T) {
 		h.observe(nil)
 		h.etcd.Start(t, h.id(4))
 		<-time.After(6 * time.Second)
+		installed, _ := h.shared.LockLearners()
+		h.sync(h.observe(promote(h, 4)))
+		h.wantSent()
+		installed()
+		h.before = func() {
+			if _, err := h.shared.LockLearners(); err == nil {
+				t.Error("an install can begin while the promotion is sent")
+			}
+		}
 		h.sync(h.observe(promote(h, 4)))
 		h.wantSent("promote at 1")
+		h.before = nil
 
 		<-time.After(6 * time.Second)
 		h.sync(h.observe(remove(h, 1, 3)))

@@ -53,6 +53,7 @@ type harness struct {
 	machines passtest.Events
 	context  factory.SyncContext
 	act      factory.SyncFunc
+	shared   *pass.Operator
 	lease    error
 	kube     *fake.Clientset
 	// confirm is what live reads make of a decision; nil for no news.
@@ -95,6 +96,7 @@ func newHarness(t *testing.T, managed operatorv1.ManagementState) *harness {
 		Source: &h.source, Client: h.operator, Etcd: client, Recorder: h.recorder, MachineEvents: &h.machines, Clock: clock.RealClock{},
 		CallRecord: h.kube.CoreV1().ConfigMaps(""),
 	}
+	h.shared = operator
 	h.act = pass.Sync(operator, New(operator, client, func(context.Context) error { return h.lease }))
 	return h
 }

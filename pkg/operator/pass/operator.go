@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
@@ -47,6 +48,18 @@ type Operator struct {
 	Recorder      events.Recorder
 	MachineEvents record.EventRecorder
 	Clock         clock.PassiveClock
+
+	learnersLocked atomic.Bool
+}
+
+// LockLearners keeps a promotion apart from an install on a node without a voter (rule R10.2). One pass can allow both, and
+// together they restart a voter unasked. So each holds the lock from its Confirm to its write, and the later one sees the
+// earlier. It does not wait: the error is Outdated while the other has the lock.
+func (o *Operator) LockLearners() (unlock func(), err error) {
+	if !o.learnersLocked.CompareAndSwap(false, true) {
+		return nil, Outdated("a learner is being promoted, or is getting a revision")
+	}
+	return func() { o.learnersLocked.Store(false) }, nil
 }
 
 // ErrUnmanaged says that spec.managementState lets the operator write nothing (rule R9.5). A controller that meets it says
