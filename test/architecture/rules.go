@@ -346,5 +346,5 @@ func prefixed(prefix string, all []string) []string {
 	return out
 }
 
-// constants may be imported wherever the standard library may.
-var constants = []string{"pkg/internal/names", "pkg/internal/timeouts"}
+// constants may be imported wherever the standard library may. They are in pkg/internal, which the rules see as pkg.
+var constants = []string{"pkg/names", "pkg/timeouts"}
