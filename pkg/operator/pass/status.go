@@ -79,11 +79,6 @@ func (s *Status) ApplyOperatorStatus(ctx context.Context, manager string, status
 	return nil
 }
 
-// PatchOperatorStatus implements v1helpers.OperatorClient.
-func (s *Status) PatchOperatorStatus(ctx context.Context, patch *jsonpatch.PatchSet) error {
-	return s.withinLimit(ctx, func() error { return s.OperatorClient.PatchOperatorStatus(ctx, patch) })
-}
-
 // ForStaticPods returns s as the client that the controllers of static pods need. client is the one that s was made from.
 func (s *Status) ForStaticPods(client v1helpers.StaticPodOperatorClient) v1helpers.StaticPodOperatorClient {
 	return staticPodStatus{client, s}
@@ -99,11 +94,11 @@ func (s staticPodStatus) ApplyOperatorStatus(ctx context.Context, manager string
 }
 
 func (s staticPodStatus) PatchOperatorStatus(ctx context.Context, patch *jsonpatch.PatchSet) error {
-	return s.writer.PatchOperatorStatus(ctx, patch)
+	return s.writer.withinLimit(ctx, func() error { return s.StaticPodOperatorClient.PatchOperatorStatus(ctx, patch) })
 }
 
 func (s staticPodStatus) PatchStaticOperatorStatus(ctx context.Context, patch *jsonpatch.PatchSet) error {
-	return s.writer.PatchOperatorStatus(ctx, patch)
+	return s.PatchOperatorStatus(ctx, patch)
 }
 
 func (s staticPodStatus) ApplyStaticPodOperatorStatus(ctx context.Context, manager string,
