@@ -325,7 +325,7 @@
   - function: pkg/decide/membership.checkLearnerHealthy
     begin: return reason.Finding{}
   - &any-index
-    function: pkg/decide/membership.draft.learnerCaughtUp
+    function: pkg/decide/membership.draft.checkLearnerCaughtUp
     begin: return reason.Finding{}
   breaks: though it did not know that the learner is well
 - scenario: foreign-hook
