@@ -34,7 +34,7 @@ var Groups = []Group{
 		{"EtcdDiskSlow", warnIfTrue, Optional | OfDisk,
 			"a member's [disk is slow](operating.md#tune-for-slow-disks-or-networks). If it is the leader's, the message says why " +
 				"leadership has not moved. Unknown while a host reports no sync times"},
-		{"LeaderControllerDegraded", warnIfTrue, 0, "moving leadership away from a slow disk failed"},
+		{"LeaderControllerDegraded", warnIfTrue, 0, "moving leadership away from a slow disk or a broken link failed"},
 		{"EtcdEndpointsDegraded", warnIfTrue, Stock | FollowsRestart, "the `etcd-endpoints` ConfigMap cannot be updated"},
 		{"EtcdRunningInCluster", neutral, Stock, "etcd no longer needs the bootstrap member; that member is gone"},
 		{"EtcdBootstrapMemberRemoved", neutral, Stock, ""},

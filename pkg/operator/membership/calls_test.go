@@ -19,8 +19,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// recordEvent returns the record of open calls as the API has it.
-func (h *harness) recordEvent() *observe.Object[corev1.ConfigMap] {
+// record returns the record of open calls as the API has it.
+func (h *harness) record() *observe.Object[corev1.ConfigMap] {
 	record, err := h.kube.CoreV1().ConfigMaps("").Get(h.Context(), observe.OpenCallsName, metav1.GetOptions{})
 	if err != nil {
 		return new(observe.Absent[corev1.ConfigMap]())
@@ -31,7 +31,7 @@ func (h *harness) recordEvent() *observe.Object[corev1.ConfigMap] {
 func (h *harness) wantRecorded(when string, want ...string) {
 	h.Helper()
 	var got []string
-	if record := h.recordEvent(); record.Exists.Holds() {
+	if record := h.record(); record.Exists.Holds() {
 		got = slices.Sorted(maps.Keys(record.Value.Data))
 	}
 	if !slices.Equal(got, want) {
@@ -59,7 +59,7 @@ func (h *harness) timeOut() string {
 func (h *harness) wait(p pass.Pass, lasts time.Duration) {
 	for end := time.Now().Add(lasts); time.Now().Before(end); {
 		<-time.After(pass.Busy)
-		p.Snapshot.ObservedAt, p.Objects.OpenCalls = time.Now(), h.recordEvent()
+		p.Snapshot.ObservedAt, p.Objects.OpenCalls = time.Now(), h.record()
 		h.sync(p)
 	}
 }
@@ -163,10 +163,10 @@ func TestADefragmentationIsRuledOutWhileAnotherVoterIsDown(t *testing.T) {
 		key, value := observe.OpenCallEntry(facts.OpenCall{Kind: kind, ClusterID: p.Snapshot.ClusterID, Member: factstest.A.ID()})
 		record[key] = value
 	}
-	healthySince := healthySince{}
-	healthySince.expiredCalls(p, record)
+	since := healthySince{}
+	since.expiredCalls(p, record)
 	p.Snapshot.ObservedAt = p.Snapshot.ObservedAt.Add(openCallExpiry)
-	if got := slices.Collect(maps.Keys(healthySince.expiredCalls(p, record))); !slices.Equal(got, []string{"defragmentation.a"}) {
+	if got := slices.Collect(maps.Keys(since.expiredCalls(p, record))); !slices.Equal(got, []string{"defragmentation.a"}) {
 		t.Errorf("ruled out are %q", got)
 	}
 }

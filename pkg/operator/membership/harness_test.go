@@ -108,7 +108,7 @@ type conn struct {
 	url string
 }
 
-func (c conn) recordEvent(format string, args ...any) {
+func (c conn) record(format string, args ...any) {
 	c.h.mu.Lock()
 	c.h.sent = append(c.h.sent, fmt.Sprintf(format, args...)+" at "+strings.TrimPrefix(strings.TrimSuffix(c.url, ":2379"), "https://192.0.2."))
 	before := c.h.before
@@ -119,17 +119,17 @@ func (c conn) recordEvent(format string, args ...any) {
 }
 
 func (c conn) AddLearner(ctx context.Context, urls []string) (facts.MemberID, error) {
-	c.recordEvent("add")
+	c.record("add")
 	return c.Conn.AddLearner(ctx, urls)
 }
 
 func (c conn) Promote(ctx context.Context, id facts.MemberID) error {
-	c.recordEvent("promote")
+	c.record("promote")
 	return c.Conn.Promote(ctx, id)
 }
 
 func (c conn) Remove(ctx context.Context, id facts.MemberID) error {
-	c.recordEvent("remove %d", c.h.number(id))
+	c.record("remove %d", c.h.number(id))
 	return c.Conn.Remove(ctx, id)
 }
 
@@ -138,7 +138,7 @@ func (c conn) Update(ctx context.Context, id facts.MemberID, url string) error {
 }
 
 func (c conn) MoveLeader(ctx context.Context, to facts.MemberID) error {
-	c.recordEvent("move leader to %d", c.h.number(to))
+	c.record("move leader to %d", c.h.number(to))
 	return c.Conn.MoveLeader(ctx, to)
 }
 

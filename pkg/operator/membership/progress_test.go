@@ -17,8 +17,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// observeList publishes a pass about a world of the test, in which the decision must be to wait.
-func (h *harness) observeList(edits ...factstest.Edit) {
+// see publishes a pass about a world of the test, in which the decision must be to wait.
+func (h *harness) see(edits ...factstest.Edit) {
 	h.Helper()
 	s := factstest.New(edits...)
 	s.ObservedAt = time.Now()
@@ -32,7 +32,7 @@ func (h *harness) observeList(edits ...factstest.Edit) {
 func TestAReplacementIsProgressingWithTheMachinesNameAndDegradedAfterItsDeadline(t *testing.T) {
 	run(t, func(h *harness) {
 		world := factstest.Deleting(factstest.A)
-		h.observeList(world)
+		h.see(world)
 		h.wantCondition("Progressing", yes, reason.WaitingForReplacementVoter)
 		h.wantCondition("Degraded", no, asExpected)
 		want := "Machine machine-a is being replaced: removing node-a would leave 2 of 3 desired voters (to unblock: create a replacement control-plane Machine and wait until its member is a voter; to shrink the control plane instead, lower the desired number of replicas (docs/replace-machine.md#scale))"
@@ -40,13 +40,13 @@ func TestAReplacementIsProgressingWithTheMachinesNameAndDegradedAfterItsDeadline
 			t.Errorf("got message %q, want %q", got, want)
 		}
 		<-time.After(time.Hour - time.Second)
-		h.observeList(world)
+		h.see(world)
 		h.wantCondition("Degraded", no, asExpected)
 		<-time.After(time.Second)
-		h.observeList(world)
+		h.see(world)
 		h.wantCondition("Degraded", yes, reason.WaitingForReplacementVoter)
 		h.wantCondition("Progressing", yes, reason.WaitingForReplacementVoter)
-		h.observeList()
+		h.see()
 		h.wantCondition("Degraded", no, asExpected)
 		h.wantCondition("Progressing", no, asExpected)
 	})
@@ -117,7 +117,7 @@ func TestConditionsOfWaits(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			run(t, func(h *harness) {
-				h.observeList(test.edits...)
+				h.see(test.edits...)
 				if test.progressing == asExpected {
 					h.wantCondition("Progressing", no, asExpected)
 				} else {
@@ -126,16 +126,16 @@ func TestConditionsOfWaits(t *testing.T) {
 				if test.after > 0 {
 					h.wantCondition("Degraded", no, asExpected)
 					<-time.After(test.after - time.Second)
-					h.observeList(test.edits...)
+					h.see(test.edits...)
 					h.wantCondition("Degraded", no, asExpected)
 					<-time.After(time.Second)
-					h.observeList(test.edits...)
+					h.see(test.edits...)
 					// What waits too long is Degraded, and nothing moves any more.
 					h.wantCondition("Progressing", no, asExpected)
 				}
 				if test.after == never {
 					<-time.After(48 * time.Hour)
-					h.observeList(test.edits...)
+					h.see(test.edits...)
 					h.wantCondition("Degraded", no, asExpected)
 				} else {
 					h.wantCondition("Degraded", yes, test.degraded)
@@ -149,15 +149,15 @@ func TestAPassWithoutAMemberListEndsNoWait(t *testing.T) {
 	run(t, func(h *harness) {
 		world := factstest.Deleting(factstest.A)
 		blind := factstest.Facts(func(s *facts.Snapshot) { s.MemberList, s.Members = facts.Unknown, nil })
-		h.observeList(world)
+		h.see(world)
 		<-time.After(30 * time.Minute)
-		h.observeList(world, blind)
+		h.see(world, blind)
 		h.wantCondition("Progressing", yes, reason.WaitingForReplacementVoter)
 		<-time.After(30 * time.Minute)
-		h.observeList(world)
+		h.see(world)
 		h.wantCondition("Degraded", yes, reason.WaitingForReplacementVoter)
 		writes := h.operator.Writes()
-		h.observeList(world, blind)
+		h.see(world, blind)
 		h.wantCondition("Degraded", yes, reason.WaitingForReplacementVoter)
 		if h.operator.Writes() != writes {
 			t.Error("conditions were written although nothing was learned")
@@ -168,7 +168,7 @@ func TestAPassWithoutAMemberListEndsNoWait(t *testing.T) {
 func TestTheSameWaitIsWrittenOnce(t *testing.T) {
 	run(t, func(h *harness) {
 		for range 10 {
-			h.observeList(factstest.Deleting(factstest.A))
+			h.see(factstest.Deleting(factstest.A))
 			<-time.After(15 * time.Second)
 		}
 		if h.operator.Writes() != 1 {
@@ -185,21 +185,21 @@ func TestWhyAMemberIsNotRemovedIsReportedWhenTheReasonChangesAndAtMostEveryFiveM
 	run(t, func(h *harness) {
 		deleting := factstest.Deleting(factstest.A)
 		another := []factstest.Edit{factstest.Voter(factstest.D), deleting, factstest.Facts(func(s *facts.Snapshot) { s.EndpointsKnown = facts.False })}
-		h.observeList(deleting)
+		h.see(deleting)
 		<-time.After(time.Minute)
-		h.observeList(another...)
+		h.see(another...)
 		h.wantEvents(eventNotRemoved)
 		<-time.After(4*time.Minute - time.Second)
-		h.observeList(another...)
+		h.see(another...)
 		h.wantEvents(eventNotRemoved)
 		<-time.After(time.Second)
-		h.observeList(another...)
+		h.see(another...)
 		h.wantEvents(eventNotRemoved, eventNotRemoved)
 		if got := h.recorder.Events()[1].Message; !strings.HasPrefix(got, "node-a cannot be removed until the etcd-endpoints ConfigMap lists exactly the 3 remaining voters") {
 			t.Errorf("got %q", got)
 		}
 		<-time.After(time.Hour)
-		h.observeList(another...)
+		h.see(another...)
 		h.wantEvents(eventNotRemoved, eventNotRemoved)
 	})
 }
@@ -270,7 +270,7 @@ func TestWhatKeepsAReplacementFromVotingIsReportedAndNotThatThereIsNone(t *testi
 	} {
 		t.Run(name, func(t *testing.T) {
 			run(t, func(h *harness) {
-				h.observeList(test.edits...)
+				h.see(test.edits...)
 				h.wantCondition("Progressing", yes, test.why)
 				if lines := strings.Split(h.condition("Progressing").Message, "\n"); !slices.Contains(lines, test.first) {
 					t.Errorf("no line is %q:\n%s", test.first, strings.Join(lines, "\n"))
@@ -280,8 +280,8 @@ func TestWhatKeepsAReplacementFromVotingIsReportedAndNotThatThereIsNone(t *testi
 					t.Errorf("no event says %q", want)
 				}
 				<-time.After(time.Hour)
-				h.observeList(test.edits...)
-				h.observeList(test.edits...)
+				h.see(test.edits...)
+				h.see(test.edits...)
 				if degraded := h.condition("Degraded"); strings.HasPrefix(test.first, missing) && strings.Contains(degraded.Message, "(to unblock: create a replacement") {
 					t.Errorf("Degraded asks for what exists: %q", degraded.Message)
 				}

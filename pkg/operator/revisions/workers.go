@@ -52,7 +52,7 @@ func newNodeController(c Config) factory.Controller {
 		listed := facts.Count(status.NodeStatuses, func(s operatorv1.NodeStatus) bool { _, has := readiness[s.NodeName]; return has })
 		complete := listed == len(nodes) && listed == len(status.NodeStatuses)
 		// Each sync applies the status, and counts against the rate limit even if it changes nothing.
-		if complete && maps.Equal(readiness, synced) && time.Since(syncedAt) < nodeResync {
+		if complete && maps.Equal(readiness, synced) && p.Snapshot.ObservedAt.Sub(syncedAt) < nodeResync {
 			return nil
 		}
 		synced = nil
@@ -62,7 +62,7 @@ func newNodeController(c Config) factory.Controller {
 		if err := inner.Sync(ctx, s); err != nil || !complete {
 			return err
 		}
-		synced, syncedAt = readiness, time.Now()
+		synced, syncedAt = readiness, p.Snapshot.ObservedAt
 		return nil
 	}
 	return factory.New().WithSync(sync).WithInformers(c.Client.Informer()).WithPostStartHooks(func(_ context.Context, s factory.SyncContext) error {
