@@ -39,8 +39,9 @@ func TestLibraryGoDoesNotSeeNodesThatGetNoKeys(t *testing.T) {
 		&operatorv1.StaticPodOperatorSpec{}, &operatorv1.StaticPodOperatorStatus{}, nil, nil)}
 	recorder := events.NewInMemoryRecorder("", clock.RealClock{})
 	controller := newNodeController(Config{Client: resource, Source: source, Recorder: recorder})
-	// Nothing is applied while the Nodes are unknown, nor once a sync has found all statuses in place.
-	for i, want := range [][]string{nil, {"installed", "master"}, {"installed", "master"}, nil} {
+	// Nothing is applied while the Nodes are unknown, nor between a sync that found all statuses in place and the resync.
+	for i, want := range [][]string{nil, {"installed", "master"}, {"installed", "master"}, nil, {"installed", "master"}} {
+		p.Snapshot.ObservedAt = p.Snapshot.ObservedAt.Add(nodeResync / 2)
 		if resource.names = nil; i > 0 {
 			p.Objects.Nodes.Complete = facts.True
 		}
