@@ -155,8 +155,8 @@ func (c *cluster) followUpdate(n *corev1.Node) *Wait {
 	daemon := func(key string) string { return n.Annotations[machineConfig+key] }
 	said, link := c.cite(SourceNodes, "%s", daemon("reason")), "node "+n.Name+" updating"
 	failed := among("Degraded Unreconcilable", daemon("state"))
-	w := endsAt(link, "leave the node to the machine config operator. Fix what its daemon there reports: "+
-		"`oc logs -n openshift-machine-config-operator -l k8s-app=machine-config-daemon -c machine-config-daemon --prefix`", said)
+	const daemonLog = "`oc logs -n openshift-machine-config-operator -l k8s-app=machine-config-daemon -c machine-config-daemon --prefix`"
+	w := endsAt(link, "leave the node to the machine config operator. Fix what its daemon there reports: "+daemonLog, said)
 	host := c.followHost(n.Name)
 	if !failed && c.plannedWork(n.Name) != "" && !c.awaySince(n.Name).IsZero() {
 		// An update includes a reboot.
@@ -167,6 +167,12 @@ func (c *cluster) followUpdate(n *corev1.Node) *Wait {
 		return nil
 	case !observe.IsUpdating(n):
 		link = "node " + n.Name + " cordoned"
+		if host == nil && strings.HasPrefix(daemon("desiredDrain"), "drain") {
+			// The daemon withdraws its request before it reports Done, so no work is left that would end this cordon.
+			w = endsAt("no update is pending, but its desiredDrain annotation requests a drain",
+				"find out why the machine config daemon has not withdrawn that request: "+daemonLog).behind(link)
+			break
+		}
 		return cmp.Or(cmp.Or(host, c.followGuard(n.Name)).behind(link),
 			endsAt(link, "finish the work for which it was cordoned: upgrades and the drains of Machines wait for that"))
 	case drains || strings.Contains(said.Text, "to drain"):

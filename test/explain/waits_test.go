@@ -180,6 +180,10 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		{edits{deleted, ft.NewNode(ft.D), ft.HostDead(ft.C, time.Hour)}, changes{givesUp}, `Deleting.* its Node is NotReady`},
 		{edits{deleted, ft.NewNode(ft.D)}, changes{givesUp, degraded("ClusterMemberControllerDegraded: why")}, `node-d has no member -> .*"why"`},
 		{edits{ft.Cordoned(ft.B), closed}, changes{rebooting(0)}, `node-b updating -> etcd's guard budget`},
+		{edits{ft.Cordoned(ft.B), closed}, changes{func(g *gather) {
+			daemonFails(`""`)(g)
+			g.replace(nodesAt+"b.yaml", "state: Degraded", "desiredDrain: drain-rendered-master-1")
+		}}, `node-b cordoned -> no update is pending, but its desiredDrain`},
 		{nil, changes{degraded("NodeInstallerDegraded: 1 nodes are failing on revision 1: x"), atRevision5}, `about a superseded revision`},
 		{nil, changes{degraded("NodeInstallerDegraded: failing on revision 1: x; failing on revision 5: y"), atRevision5}, `^AT RISK: NodeInstallerDegraded: `},
 
