@@ -320,6 +320,9 @@ func (c *cluster) followOperator(change, node string) *Wait {
 		return endsAt("the operator", "see the operator's own advice, in full with `oc etcd explain --details`", Citation{"ConfigMap etcd-explanation", said})
 	case change == Drain:
 		return nil
+	case c.fails(node) && c.followHost(node) != nil:
+		// The conditions about a member that is down only repeat that it is.
+		return c.followHost(node)
 	}
 	for _, f := range c.findings {
 		if f.Severity != Info && strings.HasSuffix(f.Code, "Condition") && (node == "" || len(f.Members) == 0 || slices.Contains(f.Members, node)) {
