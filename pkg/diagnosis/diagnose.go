@@ -92,6 +92,12 @@ func (c *cluster) verdict(findings []Finding) (Verdict, string) {
 	for _, m := range c.voters(fails) {
 		summary += "; " + m.name + " is away because " + c.plannedWork(m.node)
 	}
+	for _, h := range c.Health {
+		// etcdctl's endpoints can outlive a member, such as that of the bootstrap host, and its output then looks like a failure.
+		if !h.Healthy && len(unknown) == 0 && !slices.ContainsFunc(c.members, func(m *member) bool { return m.Serves(h.Endpoint) || m.Name == "" }) {
+			summary += "; endpoint " + host(h.Endpoint) + " fails, but belongs to no member"
+		}
+	}
 	if !c.read(SourceAlarms) {
 		summary += "; alarms are not known"
 	}

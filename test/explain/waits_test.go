@@ -114,6 +114,10 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 	}{
 		{nil, nil, `^HEALTHY: 3 of 3 voting members answer$`},
 		{edits{ft.Learner(ft.D)}, nil, `^HEALTHY: 3 of 3 voting members answer$`},
+		{nil, changes{func(g *gather) {
+			const health = "etcd_info/endpoint_health.json"
+			g.set(health, strings.Replace(g.get(health), "[", `[{"endpoint":"https://198.51.100.9:2379","health":false,"error":"timeout"},`, 1))
+		}}, `^HEALTHY: 3 of 3 voting members answer; endpoint 198.51.100.9 fails, but belongs to no member$`},
 		{edits{deleted}, nil, `^HEALTHY: Machine machine-c Deleting for 5h -> no replacement exists`},
 		{edits{deleted, ft.HostDead(ft.A, time.Hour), ft.HostDead(ft.B, time.Hour)}, nil, `^DOWN: quorum is lost`},
 		{successor("Failed"), changes{status(machinesAt+"d.yaml", "errorMessage: "+strings.Repeat("é ", 400)+"the cause")},
