@@ -137,6 +137,24 @@ func TestARebootOfThePeerDoesNotSitOutTheWindow(t *testing.T) {
 	}
 }
 
+func TestAPeerThatLostPowerIsNotTheSecondOutageOfItsLink(t *testing.T) {
+	for name, test := range map[string]struct {
+		before network
+		want   facts.Weakness
+	}{
+		"after one outage": {between(45*time.Second, 54*time.Second, always(timeout)), ""},
+		"after flapping":   {flapping(5*time.Second, 15*time.Second), facts.WeakUnsteady},
+	} {
+		// The peer is off for 20 s, and then refuses connections until its etcd listens.
+		found := measure(t, 100, func(at time.Duration) Sample {
+			return []Sample{test.before(at), timeout, timeout, refused, good}[max(at/(10*time.Second)-5, 0)]
+		})
+		if found[95] != test.want {
+			t.Errorf("%s: got %q, want %q", name, found[95], test.want)
+		}
+	}
+}
+
 func TestAFirewallThatRejectsNowAndThenIsNoRestart(t *testing.T) {
 	found := measure(t, 300, func(at time.Duration) Sample { return []Sample{good, refused, refused}[at/(10*time.Second)%3] })
 	if again := slices.Index(found[43:], ""); found[35] != "" || again >= 0 {

@@ -36,6 +36,8 @@ type record struct {
 	// strikes are the recent samples that point to a cause, and until is when each cause expires.
 	strikes map[facts.Weakness][]time.Time
 	until   map[facts.Weakness]time.Time
+	// unsteadyBefore is when WeakUnsteady would expire without the last outage.
+	unsteadyBefore time.Time
 }
 
 type outage struct {
@@ -61,6 +63,8 @@ func (r *record) add(now time.Time, good bool, span time.Duration) {
 	if r.failing && len(r.outages) > 0 {
 		span += r.outages[len(r.outages)-1].length
 		r.outages = r.outages[:len(r.outages)-1]
+	} else {
+		r.unsteadyBefore = r.until[facts.WeakUnsteady]
 	}
 	r.failing, r.outages = true, append(r.outages, outage{now, span})
 	var lost, longest time.Duration
@@ -114,6 +118,11 @@ func (r *record) blameUntil(cause facts.Weakness, end time.Time) {
 // forgive forgets the outages, which a restart of etcd explains. A cause that was found stays.
 func (r *record) forgive() {
 	delete(r.until, facts.WeakRecovering)
+	if r.failing {
+		// The outage that leads up to the restart is part of it, as when a host has lost power. It is no flapping.
+		delete(r.until, facts.WeakUnsteady)
+		r.blameUntil(facts.WeakUnsteady, r.unsteadyBefore)
+	}
 	*r = record{strikes: r.strikes, until: r.until}
 }
 
