@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"reflect"
 	"sync"
 
 	openshift "github.com/openshift/api"
@@ -71,6 +72,9 @@ func (o *object) fromProtobuf(value []byte) error {
 	})
 	if !ok {
 		return fmt.Errorf("this version of oc etcd does not know kind %s of %s", envelope.Kind, envelope.APIVersion)
+	}
+	if footprint(envelope.Raw, reflect.TypeOf(typed), 0) > maxFootprint {
+		return errors.New("it has more parts than a valid object can have; an earlier version may be intact")
 	}
 	if err := message.Unmarshal(envelope.Raw); err != nil {
 		return err

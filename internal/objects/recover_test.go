@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"google.golang.org/protobuf/encoding/protowire"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/openshift/cluster-etcd-operator/test/fipstest"
@@ -349,6 +350,33 @@ func TestOnlyAnUnknownFieldWithContentIsALoss(t *testing.T) {
 		o, err := decode([]byte(envelope(t, "v1", "ConfigMap", string([]byte{0x0a, byte(len(metadata))})+metadata)))
 		if must(t, err); o.newer != want {
 			t.Errorf("%q: got %v", unknown, o.newer)
+		}
+	}
+}
+
+func TestProtobufThatWouldFillTheMemoryIsNotDecoded(t *testing.T) {
+	nest := func(content string, numbers ...protowire.Number) string {
+		for _, number := range slices.Backward(numbers) {
+			content = string(protowire.AppendString(protowire.AppendTag(nil, number, protowire.BytesType), content))
+		}
+		return content
+	}
+	many := func(count int, number protowire.Number) string { return strings.Repeat(nest("", number), count) }
+	for name, test := range map[string]struct {
+		version, kind, body string
+		refused             bool
+	}{
+		"some containers":    {"v1", "Pod", nest(many(100, 2), 2), false},
+		"empty containers":   {"v1", "Pod", nest(many(700_000, 2), 2), true},
+		"in a template":      {"apps/v1", "Deployment", nest(many(700_000, 1), 2, 3, 2), true},
+		"behind a pointer":   {"v1", "ReplicationController", nest(many(700_000, 2), 2, 3, 2), true},
+		"in a map":           {"apiextensions.k8s.io/v1beta1", "CustomResourceDefinition", nest(many(700_000, 25), 2, 5, 1, 29, 2), true},
+		"deeply nested":      {"apiextensions.k8s.io/v1beta1", "CustomResourceDefinition", nest(nest("", slices.Repeat([]protowire.Number{28}, 200)...), 2, 5, 1), true},
+		"data that looks so": {"v1", "Secret", nest(many(700_000, 2), 2, 2), false},
+	} {
+		_, err := decode([]byte(envelope(t, test.version, test.kind, nest("a", 1, 1)+test.body)))
+		if (err != nil) != test.refused || test.refused && !strings.Contains(err.Error(), "more parts") {
+			t.Errorf("%s: got %v", name, err)
 		}
 	}
 }
