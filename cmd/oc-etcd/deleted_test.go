@@ -85,6 +85,20 @@ func TestDeletedGroupsWhatOneCommandTookAndItAllComesBack(t *testing.T) {
 	s.wants("recover --at 2026-03-01T12:01:00Z -n tenant secret/unrelatd", 1, "closest names are: unrelated")
 }
 
+func TestOnlyAPodThatNobodyReplacesIsListed(t *testing.T) {
+	s := newShop(t)
+	s.add("pods/shop/catalog-x", "Pod", "ownerReferences: [{kind: CatalogSource, name: catalog}]", "")
+	s.add("pods/shop/guard", "Pod", "", "")
+	s.add("pods/shop/by-hand", "Pod", "", "")
+	s.BackUp()
+	s.remove(10, "pods/shop/catalog-x")
+	s.remove(10, "pods/shop/guard")
+	s.add("pods/shop/guard", "Pod", "", "")
+	s.remove(10, "pods/shop/by-hand")
+	s.wants("deleted", 0, "pods/by-hand", "Routine.*: 2 pods", "!catalog", "!guard")
+	s.wants("recover -n shop --before-deletion pod/guard pod/catalog-x", 0, "name: guard", "name: catalog-x")
+}
+
 func TestEachObjectGetsItsLastValueAndOtherDeletionsAreListed(t *testing.T) {
 	s := newShop(t)
 	login := func(password string) { s.add("secrets/shop/login", "Secret", "", "data: {p: "+password+"}") }

@@ -89,7 +89,8 @@ func (d *deletions) addStep(k keyspace.Key, step keyspace.Record) {
 	r := d.lastOf(k)
 	if step.Step == keyspace.Recreated {
 		if r != nil {
-			r.recreated = true
+			// A controller replaces a guard pod under its name, without owning it.
+			r.recreated, r.routine = true, r.routine || k.Type == "pods"
 		}
 		return
 	}
@@ -105,7 +106,7 @@ func (d *deletions) addStep(k keyspace.Key, step keyspace.Record) {
 
 func (d *deletions) newRemoval(k keyspace.Key, step keyspace.Record) *removal {
 	r := &removal{Key: k, revision: step.Revision, root: step.Revision, before: step.Revision - 1}
-	r.routine = isRemade(k) || k.Type == "events" || step.Owner.Kind == "Pod" ||
+	r.routine = isRemade(k) || k.Type == "events" || step.Owner.Kind == "Pod" || k.Type == "pods" && step.Owner.Name != "" ||
 		step.Owner.Controller && slices.Contains(madeByWorkloads, k.Type)
 	var cause *removal
 	for _, container := range containersOf(k) {
