@@ -313,6 +313,10 @@ func badConditions(c *cluster) []Finding {
 			return other != "" && k.message != "" && (strings.HasSuffix(other, k.message) || strings.HasSuffix(k.message, other) ||
 				len(lastClause(other)) > 20 && lastClause(other) == lastClause(k.message))
 		})
+		if i < 0 && !c.OperatorAway && slices.ContainsFunc(k.nodes, c.removed) {
+			// What is left of a removed node is one finding, whatever the words.
+			i = slices.IndexFunc(found, func(other Finding) bool { return other.Remedy == f.Remedy && slices.Equal(other.Members, f.Members) })
+		}
 		if i >= 0 && found[i].Severity == f.Severity && slices.Equal(found[i].Members, f.Members) {
 			found[i].Evidence = append(found[i].Evidence, f.Evidence...)
 		} else {

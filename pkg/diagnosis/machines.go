@@ -51,6 +51,9 @@ func (c *cluster) followDeletion(m *facts.Machine) *Wait {
 	case drained.Status == corev1.ConditionTrue, strings.Contains(strings.ToLower(remark.Text), "to delete machine"):
 	case cordoned != nil:
 		return c.followUpdate(cordoned).behind("its drain waits for another")
+	case evictedPod.MatchString(remark.Text):
+		// The remark is newer than the condition.
+		return c.followDrain(node, remark)
 	case drained.Message != "":
 		return c.followDrain(node, Citation{"Machine " + name, drained.Message})
 	case c.node(node) != nil && (!m.ClusterAPI || c.followGuard(node) != nil):

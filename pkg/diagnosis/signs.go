@@ -69,7 +69,8 @@ var signs = []sign{
 		"flag provided but not defined|verify flags|verifying flags|invalid value|conflicting environment variable|unsupported arch"},
 	{"DataDamaged", atExit, "its data is damaged", newData,
 		// Only proof belongs here. "failed to open database" or "assertion failed" can have any cause.
-		"crc mismatch|checksum error|is corrupt|snapshot file doesn't exist|wal: file not found|wal: snapshot|wal: slice|" +
+		"crc mismatch|checksum error|snap file is corrupt|snapshot file doesn't exist|wal: file not found|" +
+			"wal: snapshot mismatch|wal: snapshot not found|wal: slice bounds|" +
 			"cannot be repaired: unexpected eof|invalid freelist page|all reachable pages|already freed|invalid database|invalid page type|" +
 			"page expected to be|file size too small|unexpected smaller revision|unmarshal mvccpb.keyvalue|cannot unmarshal event|" +
 			"unmarshal raft entry|illegal tag|illegal wiretype"},

@@ -192,7 +192,7 @@ func (c *cluster) followUpdate(n *corev1.Node) *Wait {
 	return w
 }
 
-var evictedPod = regexp.MustCompile(`(?:evicting|waiting for) pods?[ /]\\?"([^"\\]+)\\?"(?: (?:-n|in namespace) \\?"([^"\\]+)\\?")?[: ]*([^,\]]*)`)
+var evictedPod = regexp.MustCompile(`(?:evicting|waiting for) pods?[ /]\\?"([^"\\]+)\\?"(?: (?:-n|in namespace) \\?"([^"\\]+)\\?")?[: ]*`)
 
 // followDrain follows a drain to the pod that its error names.
 func (c *cluster) followDrain(node string, said Citation) *Wait {
@@ -204,8 +204,15 @@ func (c *cluster) followDrain(node string, said Citation) *Wait {
 	if w := c.followGuard(node); w != nil && strings.HasPrefix(pod[1], "etcd-") && strings.Contains(pod[1], "guard") {
 		return w
 	}
-	return endsAt("drain waits for pod "+words("/", pod[2], pod[1]), "let the drain go on. Find out why that pod does not terminate, "+
-		"or why its PodDisruptionBudget allows no eviction: `oc get pdb -A`", Citation{said.File, pod[3]})
+	// A drain joins the errors of several pods as "[error when A, error when B]".
+	_, rest, _ := strings.Cut(said.Text, pod[0])
+	cause, _, _ := strings.Cut(rest, ", error when ")
+	link := "drain waits for pod " + words("/", pod[2], pod[1])
+	if others := len(evictedPod.FindAllString(rest, -1)); others > 0 {
+		link += fmt.Sprintf(" and %d more", others)
+	}
+	return endsAt(link, "let the drain go on. Find out why that pod does not terminate, "+
+		"or why its PodDisruptionBudget allows no eviction: `oc get pdb -A`", Citation{said.File, cause})
 }
 
 // followGuard says why etcd's budget keeps the guard on a node; nil if it does not.

@@ -132,6 +132,11 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		{released(ft.Machine(ft.C, func(m *facts.Machine) { m.OtherHooks = []facts.OtherHook{{Point: "preDrain", Name: "h", Owner: "o"}} })), nil, `hook h of o`},
 		{released(ft.Cordoned(ft.B)), changes{daemonFails("bad file")}, `5h -> its drain waits for another -> node node-b updating: "bad file"`},
 		{released(ft.Cordoned(ft.C)), changes{evicting("db")}, `5h -> drain waits for pod ns/db: "no"`},
+		{released(ft.Cordoned(ft.C)), changes{status(machinesAt+"c.yaml", `conditions: [{type: Drained, status: "False", message:
+   '[error when evicting pods/"vm" -n "ns": denied, as [vm] cannot move, error when waiting for pod "db" to terminate: timeout]'}]`)},
+			`pod ns/vm and 1 more: "denied, as \[vm] cannot move"`},
+		{released(ft.Cordoned(ft.C)), changes{evicting("db"), withFile("namespaces/openshift-machine-api/core/events.yaml", `{metadata: {name: e},
+ type: Warning, message: 'evicting pods/"web" -n "ns": no', lastTimestamp: "TIME", involvedObject: {kind: Machine, name: machine-c}}`)}, `pod ns/web`},
 		{released(ft.Cordoned(ft.C), closed, ft.Guard(ft.C, func(g *facts.Guard) { g.Ready = false })), changes{evicting("etcd-guard-node-c")},
 			`the guard on node-c has outlived its member`},
 		{released(ft.Cordoned(ft.C)), changes{withFile("namespaces/openshift-machine-api/core/events.yaml", `{metadata: {name: e}, type: Normal,
@@ -227,6 +232,14 @@ func TestOnlyAnAdministratorsCordonIsUndone(t *testing.T) {
 	ourGather(t, ft.Cordoned(ft.C), ft.GuardGone(ft.C)).says("HEALTHY", "uncordon node-c")
 	ourGather(t, ft.Cordoned(ft.C), ft.GuardGone(ft.C), ft.Released(ft.C)).
 		says("HEALTHY", "!uncordon node-c", "let the deletion of Machine machine-c finish", "do not speed this up")
+}
+
+func TestConditionsAboutOneRemovedNodeAreOneFinding(t *testing.T) {
+	g := stockGather(t)
+	degraded("GuardControllerDegraded: Missing operand on node old-1\nADegraded: missing secrets: etcd-peer-old-1")(g)
+	if text, _ := g.run("explain", "--from-dir"); strings.Count(text, "Condition]") != 1 {
+		t.Error(text)
+	}
 }
 
 func TestEqualConditionsAreOneFinding(t *testing.T) {
