@@ -381,11 +381,13 @@ func (c *cluster) followTransfer(node string) *Wait {
 
 // followInstaller quotes why the latest revision is not installed on a node; nil if nothing says so.
 func (c *cluster) followInstaller(node string) *Wait {
-	s := facts.First(cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status.NodeStatuses, func(s operatorv1.NodeStatus) bool { return s.NodeName == node })
+	status := cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status
+	s := facts.First(status.NodeStatuses, func(s operatorv1.NodeStatus) bool { return s.NodeName == node })
+	// This operator gives a node without a voter the latest revision, and sets no target for it.
+	prefix := fmt.Sprintf("installer-%d-", cmp.Or(s.TargetRevision, status.LatestAvailableRevision))
 	newest, failure := &corev1.Pod{}, ""
 	for i, pod := range c.Pods {
-		if pod.Spec.NodeName == node && strings.HasPrefix(pod.Name, fmt.Sprintf("installer-%d-", s.TargetRevision)) &&
-			!pod.CreationTimestamp.Before(&newest.CreationTimestamp) {
+		if pod.Spec.NodeName == node && strings.HasPrefix(pod.Name, prefix) && !pod.CreationTimestamp.Before(&newest.CreationTimestamp) {
 			newest = &c.Pods[i]
 		}
 	}

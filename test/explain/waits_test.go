@@ -98,6 +98,13 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 	givesUp := withFile("namespaces/openshift-etcd/pods/d/d.yaml", `{metadata: {name: etcd-node-d, labels: {app: etcd}}, spec: {nodeName: node-d},
  status: {conditions: [{type: Ready, status: "False", lastTransitionTime: "`+longAgo+`"}], containerStatuses: [{name: etcd,
  state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, message: "not found in member list\ntimed out"}}}]}}`)
+	// The first install on the new node has failed, and there is a second one.
+	retried := func(podStatus string) func(*gather) {
+		return func(g *gather) {
+			g.replace(etcdResource, "nodeStatuses:\n", "nodeStatuses:\n  - {nodeName: node-d, lastFailedRevision: 1, lastFailedRevisionErrors: [first]}\n")
+			g.set("namespaces/openshift-etcd/pods/i/i.yaml", "{metadata: {name: installer-1-retry-1-node-d}, spec: {nodeName: node-d}, status: "+podStatus+"}\n")
+		}
+	}
 	atRevision5 := func(g *gather) {
 		g.set(etcdResource, strings.ReplaceAll(g.get(etcdResource), "Revision: 1", "Revision: 5"))
 	}
@@ -186,6 +193,8 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 			withFile("namespaces/openshift-etcd/pods/i/i.yaml",
 				`{metadata: {name: installer-9-node-b, creationTimestamp: "`+longAgo+`"}, spec: {nodeName: node-b}, status: {phase: Pending}}`),
 		}, `pending on node-b -> its installer is Pending`},
+		{edits{deleted, ft.NewNode(ft.D)}, changes{retried("{phase: Failed, message: second}")}, `node-d has no member -> its installer: "second"`},
+		{edits{deleted, ft.NewNode(ft.D)}, changes{retried("{phase: Succeeded}")}, `node-d has no member(;|$)`},
 		{edits{deleted, ft.NewNode(ft.D), ft.HostDead(ft.C, time.Hour)}, changes{givesUp}, `Deleting.* its Node is NotReady`},
 		{edits{deleted, ft.NewNode(ft.D)}, changes{givesUp, degraded("ClusterMemberControllerDegraded: why")}, `node-d has no member -> .*"why"`},
 		{edits{ft.Cordoned(ft.B), closed}, changes{rebooting(0)}, `node-b updating -> etcd's guard budget`},
