@@ -96,7 +96,7 @@ func TestOnlyAPodThatNobodyReplacesIsListed(t *testing.T) {
 	s.add("pods/shop/guard", "Pod", "", "")
 	s.remove(10, "pods/shop/by-hand")
 	s.wants("deleted", 0, "pods/by-hand", "Routine.*: 2 pods", "!catalog", "!guard")
-	s.wants("recover -n shop --before-deletion pod/guard pod/catalog-x", 0, "name: guard", "name: catalog-x")
+	s.wants("recover -n shop --before-deletion pod/guard pod/catalog-x", 0, "name: catalog-x", "name: guard")
 }
 
 func TestEachObjectGetsItsLastValueAndOtherDeletionsAreListed(t *testing.T) {
