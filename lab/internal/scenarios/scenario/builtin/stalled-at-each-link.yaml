@@ -106,13 +106,13 @@ steps:
     object: {apiVersion: machine.openshift.io/v1beta1, kind: Machine, namespace: openshift-machine-api, name: master-0}
     merge: {metadata: {finalizers: null}}
 
-# A member that is down is overdue at once, so its chain comes before that of a drain that has just begun.
+# A member that is down is overdue at once, so its chain is the first line. That of the drain does not fit on the screen.
 - pause-etcd: {host: master-1}
 - stop-kubelet: {host: master-1}
 - cordon: {node: master-3}
 - run: {command: [lab-gather, says, 'member master-1 is down.* -> its Node is NotReady: "Kubelet stopped'], within: 2m}
 - run:
-    command: [sh, -c, 'oc-etcd explain | tr -s " \n" " " | grep "master-3 cordoned[^>]*> etcd.s guard budget blocks the drain -> member master-1 is down"']
+    command: [sh, -c, 'oc-etcd explain --details | tr -s " \n" " " | grep "master-3 cordoned[^>]*> etcd.s guard budget blocks the drain -> member master-1 is down"']
     within: 1m
 - uncordon: {node: master-3}
 - resume-etcd: {host: master-1}
