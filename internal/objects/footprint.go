@@ -10,7 +10,7 @@ import (
 )
 
 // maxFootprint is how much memory the Go structs of one object may take. Two bytes of protobuf can make a struct of 400
-// bytes, but only in an object that lacks required fields. The worst that an API server accepts takes 36 MiB.
+// bytes, if required fields are missing. The worst valid object known, a NetworkPolicy of empty rules, takes 36 MiB.
 const maxFootprint = 40 << 20
 
 // protobufFields caches the types of the fields of each struct, by their numbers.
