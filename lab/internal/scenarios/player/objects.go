@@ -33,6 +33,9 @@ const (
 	// API server cannot answer some, as in life.
 	apiPatience = 30 * time.Second
 	apiPause    = 300 * time.Millisecond
+	// apiAttemptTimeout ends an attempt that the API server has sent to a member without a leader. OpenShift's etcd
+	// would hold it for 27 s.
+	apiAttemptTimeout = 4 * time.Second
 )
 
 // decided reports whether the API server has understood the request and said no;
@@ -47,7 +50,9 @@ func (p *Player) api(ctx context.Context, request func(context.Context) error) e
 	ctx, cancel := context.WithTimeoutCause(ctx, apiPatience, fmt.Errorf("the API server did not do it within %s", apiPatience))
 	defer cancel()
 	for attempt := 0; ; attempt++ {
-		err := request(ctx)
+		limited, cancel := context.WithTimeout(ctx, apiAttemptTimeout)
+		err := request(limited)
+		cancel()
 		if attempt > 0 && apierrors.IsAlreadyExists(err) {
 			// By an attempt whose answer was lost.
 			return nil

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -213,6 +214,22 @@ func TestARequestIsRepeatedUntilThereIsAnAnswer(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestARequestThatHangsIsRepeated(t *testing.T) {
+	p, _ := newPlayer(t, "name: s\nsteps: [{cordon: {node: a}}]\n")
+	synctest.Test(t, func(t *testing.T) {
+		calls := 0
+		err := p.api(t.Context(), func(ctx context.Context) error {
+			if calls++; calls <= 2 {
+				<-ctx.Done()
+			}
+			return ctx.Err()
+		})
+		if calls != 3 || err != nil {
+			t.Errorf("%d calls, error %v", calls, err)
+		}
+	})
 }
 
 func TestMergingInstallConfig(t *testing.T) {
