@@ -71,6 +71,7 @@ const (
 	R16_7  Rule = "R16.7"
 	R16_8  Rule = "R16.8"
 	R17_1  Rule = "R17.1"
+	R17_2  Rule = "R17.2"
 	R17_4  Rule = "R17.4"
 	R17_5  Rule = "R17.5"
 	R17_6  Rule = "R17.6"
@@ -486,6 +487,7 @@ const (
 	RestoreRemovesMember   Reason = "RestoreRemovesMember"
 	RestoreWaitsForHost    Reason = "RestoreWaitsForHost"
 	RestoreWaitsForSilent  Reason = "RestoreWaitsForSilent"
+	RestoreFindsStranger   Reason = "RestoreFindsStranger"
 	RestoreWaitsForRoom    Reason = "RestoreWaitsForRoom"
 	RestoreOutdated        Reason = "RestoreOutdated"
 	RestoreOfOneMember     Reason = "RestoreOfOneMember"
@@ -513,6 +515,7 @@ const (
 	BackupCAsUnknown         Reason = "BackupCAsUnknown"
 	BackupCAsExpired         Reason = "BackupCAsExpired"
 	OnlyArbiterLeft          Reason = "OnlyArbiterLeft"
+	ClockBehindData          Reason = "ClockBehindData"
 	RebuildOfAnotherCluster  Reason = "RebuildOfAnotherCluster"
 )
 
@@ -1594,11 +1597,16 @@ var Entries = []Entry{
 		Unblock: Nothing},
 	{Reason: RestoreWaitsForHost, Rule: R17_1, Group: "Restores",
 		Message: "etcd is running on {subject} or can start there, which could cause a split brain",
-		Unblock: "run `sudo /usr/local/bin/disable-etcd.sh` on {subject}; if that host is now in another cluster, see docs/rebuild.md#restore instead"},
+		Unblock: "run `sudo /usr/local/bin/disable-etcd.sh` on {subject}"},
 	{Reason: RestoreWaitsForSilent, Rule: R17_1, Group: "Restores",
 		Message: "{subject} does not answer, and could keep the old cluster running",
 		Unblock: "run `sudo /usr/local/bin/disable-etcd.sh` on {subject}; if it is switched off, add --lost {subject}, and keep " +
 			"it off until the restore has finished"},
+	{Reason: RestoreFindsStranger, Rule: R17_1, Group: "Restores",
+		Message: "the address of {subject} answers with an unknown CA: either another cluster has got that address, or " +
+			"this cluster's CA was rotated and the host could cause a split brain",
+		Unblock: "if it is a host of this cluster, power it off and add --lost {subject}; if it belongs to another cluster, " +
+			"leave it alone and add --override RestoreFindsStranger"},
 	{Reason: RestoreWaitsForRoom, Rule: R17_1, Group: "Restores",
 		Message: "the etcd data disk has {have} MiB free, and a restore needs {need} MiB",
 		Unblock: "free space in /var/lib/etcd, for example by moving the before-restore-TIME and member-removed-archive-TIME directories to another disk"},
@@ -1678,6 +1686,9 @@ var Entries = []Entry{
 		Message: "this host is an arbiter and no master answers, so no API server and no operator would run after the restore",
 		Unblock: "if the masters are gone for good, run cluster-backup.sh here, and give that backup to `oc etcd rebuild`; " +
 			"see docs/rebuild.md#only-the-arbiter-is-left"},
+	{Reason: ClockBehindData, Rule: R17_2, Group: "Restores",
+		Message: "this host's clock shows {subject}, but data was written at {other}, so revisions could fall and clients miss changes",
+		Unblock: "check the time with `timedatectl`, and correct it before you restore"},
 	{Reason: RebuildOfAnotherCluster, Rule: R17_11, Group: "Restores",
 		Message: "this API server belongs to another cluster than the backup",
 		Unblock: "check --kubeconfig, and that `api` leads to the new host"},

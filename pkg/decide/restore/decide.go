@@ -21,6 +21,9 @@ type Host struct {
 	Answers bool
 	// Lost: a person says that the host is switched off.
 	Lost bool
+	// UnknownCA: what listens on etcd's ports has only certificates of a CA that this host lacks, so it cannot be asked.
+	// It is another cluster's host that got the address, or one of this cluster after a rotation of the CA.
+	UnknownCA bool
 	// Revision is that of its data; 0 if it reports none.
 	Revision int64
 	// Recorded is the highest revision that it has on record, of whichever cluster; 0 if it reports none.
@@ -45,6 +48,8 @@ type Situation struct {
 	Revision, Recorded int64
 	// Force: the administrator goes on with the data of this host although another one has later data.
 	Force bool
+	// Strangers: the administrator says that the hosts with an unknown CA belong to another cluster.
+	Strangers bool
 	// Ceiling is a revision that only another restore can have reached since the Copy phase; 0 during that phase.
 	Ceiling int64
 	// Rotated: this host's CAs or encryption keys have changed since the Copy phase.
@@ -102,6 +107,10 @@ func Decide(s Situation) Decision {
 	var why []reason.Finding
 	for _, h := range s.Others {
 		switch {
+		case h.UnknownCA:
+			if !s.Strangers {
+				why = append(why, reason.Finding{Reason: reason.RestoreFindsStranger, Subject: h.Name})
+			}
 		// A host that answers is not switched off, whatever the administrator says: its etcd can start at any moment.
 		case h.Runs.Holds(), (h.Answers || h.Recorded > 0) && !h.Runs.Fails():
 			why = append(why, reason.Finding{Reason: reason.RestoreWaitsForHost, Subject: h.Name})

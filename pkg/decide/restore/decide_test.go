@@ -47,6 +47,7 @@ func TestWhatHappensNext(t *testing.T) {
 		"a host that is called lost answers without a record":         {facts.False, []Host{{Name: "b", Lost: true, Answers: true}}, 1, "Refuse [RestoreWaitsForHost b]", false},
 		"own data, and later data was outvoted":                       {facts.False, []Host{{Runs: off, Revision: 11, Outvoted: true}}, 1, "Restore [RestorePossible ]", true},
 		"another host was restored since the copy":                    {facts.False, []Host{{Runs: off, Recorded: 100}}, 1, "Refuse [RestoreOutdated ]", false},
+		"a host that is called lost has an unknown CA":                {facts.False, []Host{{Name: "b", Lost: true, UnknownCA: true}}, 1, "Refuse [RestoreFindsStranger b]", false},
 		"own data of the only host":                                   {facts.False, nil, 1, "Restore [RestorePossible ]", true},
 		"a backup, and another host has later data":                   {facts.False, []Host{later(lost(host(1, silent)))}, 1, "Restore [RestorePossible ]", false},
 	} {
@@ -76,9 +77,10 @@ func TestWhatHappensNext(t *testing.T) {
 
 func TestForceOverridesLaterDataAndNoOtherRefusal(t *testing.T) {
 	for want, s := range map[reason.Reason]Situation{
-		reason.RestorePossible:     {Others: []Host{{Runs: facts.False, Revision: 1}}},
-		reason.RestoreWaitsForHost: {Others: []Host{{Runs: facts.True, Revision: 1}}},
-		reason.RestoreOutdated:     {Rotated: true},
+		reason.RestorePossible:      {Others: []Host{{Runs: facts.False, Revision: 1}}},
+		reason.RestoreWaitsForHost:  {Others: []Host{{Runs: facts.True, Revision: 1}}},
+		reason.RestoreOutdated:      {Rotated: true},
+		reason.RestoreFindsStranger: {Others: []Host{{UnknownCA: true, Lost: true}}},
 	} {
 		s.Own, s.Force = true, true
 		if d := Decide(s); d.Why[0].Reason != want {

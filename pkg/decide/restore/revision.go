@@ -13,6 +13,10 @@ const (
 	clockLimit = 30 * 365 * 24 * time.Hour
 	// blankLead covers restores in quick succession, each of which gets ahead of the clock by up to Margin.
 	blankLead = time.Hour
+	// staleAfter is how long a member must have been away for a recovery to fit in, as at its start.
+	staleAfter = 5 * time.Minute
+	// clockTolerance is how far a clock may be behind the data before it counts as wrong.
+	clockTolerance = time.Hour
 )
 
 // History is what a restore knows of the revisions that clients have seen.
@@ -21,7 +25,8 @@ type History struct {
 	Highest int64
 	// Complete: the old cluster has quorum, so there is no higher one. Blank: this host has no data.
 	Complete, Blank bool
-	Now             time.Time
+	// Progress is when this host's member was last seen to serve; zero if that is unknown.
+	Now, Progress time.Time
 }
 
 // FirstRevision returns where a restored cluster begins (rule R17.2). The disks that knew of an earlier restore may be
@@ -30,10 +35,18 @@ func FirstRevision(h History) int64 {
 	if h.Complete {
 		return h.Highest + Margin
 	}
-	if h.Blank {
+	// A host that was away may have missed a recovery on a blank one, and must not stay behind that one's lead.
+	if h.Blank || !h.Progress.IsZero() && h.Now.Sub(h.Progress) > staleAfter {
 		h.Now = h.Now.Add(blankLead)
 	}
 	return max(h.Highest+Margin, min(h.Now.Sub(time.Unix(clockEpoch, 0)), clockLimit).Microseconds())
+}
+
+// ClockIsBehind reports whether the clock has not reached a time at which data was written, and no record makes up for it.
+func ClockIsBehind(h History, written time.Time) bool {
+	right := h
+	right.Now = written.Add(-clockTolerance)
+	return FirstRevision(right) > FirstRevision(h)
 }
 
 // RebuildRevision returns where a rebuilt cluster begins at least. It stays with the clock if that is ahead of all that is

@@ -30,3 +30,25 @@ func TestEitherTheClockOrARecordRaisesTheRevision(t *testing.T) {
 		t.Error("writing a directory twice gets ahead of the clock")
 	}
 }
+
+func TestAHostThatWasAwayGoesAboveARebuildOfMinutesAgo(t *testing.T) {
+	served := RebuildRevision(500, noon) + 10_000*600
+	if first := FirstRevision(History{Highest: 500, Progress: noon, Now: noon.Add(10 * time.Minute)}); first <= served {
+		t.Errorf("it begins at %d, after %d", first, served)
+	}
+}
+
+func TestAClockIsBehindOnlyIfThatLowersTheRevision(t *testing.T) {
+	reset := time.Unix(0, 0)
+	for h, want := range map[History]bool{
+		{Blank: true, Now: reset}:                                    true,
+		{Blank: true, Now: noon.Add(-2 * time.Hour)}:                 true,
+		{Blank: true, Now: noon.Add(-time.Minute)}:                   false,
+		{Complete: true, Now: reset}:                                 false,
+		{Blank: true, Now: reset, Highest: RebuildRevision(0, noon)}: false,
+	} {
+		if got := ClockIsBehind(h, noon); got != want || ClockIsBehind(h, time.Time{}) {
+			t.Errorf("%+v: %t", h, got)
+		}
+	}
+}

@@ -3,6 +3,7 @@ package restore
 import (
 	"cmp"
 	"context"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"net"
@@ -71,7 +72,7 @@ func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
 			r.learn(m.PeerURLs)
 		}
 	}
-	r.withoutData = nil
+	r.withoutData, r.unknownCA = nil, nil
 	members, err := r.otherAddresses()
 	if err != nil {
 		return nil, err
@@ -94,7 +95,9 @@ func (r *restoring) remembered(ctx context.Context) ([]decide.Host, error) {
 			if slices.Contains(former, address) && !decide.FormerCounts(h) {
 				continue
 			}
-			done = append(done, address)
+			if done = append(done, address); h.UnknownCA {
+				r.unknownCA = append(r.unknownCA, address)
+			}
 			h.Name, h.Lost = r.nameOf(address), slices.ContainsFunc(r.Lost, func(name string) bool { return r.addressOf(ctx, name) == address })
 			h.Lost = h.Lost || !h.Answers && h.Runs == facts.Unknown && r.wasJustRemoved(address, own)
 			if others = append(others, h); h.Answers && (h.Revision == 0 || h.Outvoted) {
@@ -129,14 +132,15 @@ func (r *restoring) wasJustRemoved(address string, members []backup.Member) bool
 // askHost returns what a host says of itself, and the members that it lists if it is disabled.
 func (r *restoring) askHost(ctx context.Context, address string) (h decide.Host, endpoints []string) {
 	var asked sync.WaitGroup
-	asked.Go(func() { h.Recorded = r.recorded(ctx, address) })
-	var data start.Disabled
-	h.Runs, h.Answers, data = r.runs(ctx, address)
+	var recorded int64
+	asked.Go(func() { recorded = r.recorded(ctx, address) })
+	h, data := r.runs(ctx, address)
 	h.Revision, h.Outvoted = data.Revision, data.Outvoted
 	if _, status, err := r.client.Status(ctx, start.URL(address, start.ClientPort)); err == nil {
 		h.Revision = status.Revision
 	}
 	asked.Wait()
+	h.Recorded = recorded
 	return h, strings.Fields(data.Endpoints)
 }
 
@@ -149,20 +153,18 @@ func (r *restoring) recorded(ctx context.Context, address string) int64 {
 	return record.MaxRevision
 }
 
-// recordedByFormer returns the highest revision that the hosts from before an earlier restore have on record. The next
-// start of etcd asks them too, and would wait for ever if one had a higher revision than the restored data.
+// recordedByFormer returns the highest revision on record at the hosts from before an earlier restore, and at those with
+// an unknown CA. The next start of etcd asks them too, and would wait for ever if one were above the restored data.
 func (r *restoring) recordedByFormer(ctx context.Context) int64 {
-	current := hostsOf(r.cluster.Endpoints)
+	addresses := append(without(hostsOf(r.cluster.Former), hostsOf(r.cluster.Endpoints)), r.unknownCA...)
 	config, _ := r.TLS.Load()
-	revisions := make([]int64, len(r.cluster.Former)+1)
+	revisions := make([]int64, len(addresses)+1)
 	var asked sync.WaitGroup
-	for i, address := range hostsOf(r.cluster.Former) {
-		if !slices.Contains(current, address) {
-			asked.Go(func() {
-				record, _, _ := start.AskRevision(ctx, address, config)
-				revisions[i] = record.MaxRevision
-			})
-		}
+	for i, address := range addresses {
+		asked.Go(func() {
+			record, _, _ := start.AskRevision(ctx, address, config)
+			revisions[i] = record.MaxRevision
+		})
 	}
 	asked.Wait()
 	return slices.Max(revisions)
@@ -203,19 +205,22 @@ func (r *restoring) addressOf(ctx context.Context, name string) string {
 
 // runs asks a host whether its etcd and its pod run, and if etcd is disabled, what it says of its data. Without
 // quorum a member that has started listens for other members only.
-func (r *restoring) runs(ctx context.Context, address string) (etcd facts.Fact, pod bool, data start.Disabled) {
+func (r *restoring) runs(ctx context.Context, address string) (h decide.Host, data start.Disabled) {
 	config, err := r.TLS.Load()
 	if err != nil {
-		return facts.Unknown, false, data
+		return h, data
 	}
 	var asked sync.WaitGroup
-	var listens, refuses [3]bool
+	var listens, refuses, unknownCA [3]bool
 	for i, port := range []int{start.ClientPort, start.PeerPort, sidecarPort} {
 		asked.Go(func() {
 			presented, err := etcdclient.Meet(ctx, net.JoinHostPort(address, strconv.Itoa(port)), config.Certificates[0])
 			// A sidecar with the certificate of another address is not that of the host which is looked for.
 			listens[i] = presented != nil && (port != sidecarPort || presented.VerifyHostname(address) == nil)
-			refuses[i] = errors.Is(err, syscall.ECONNREFUSED)
+			if refuses[i] = errors.Is(err, syscall.ECONNREFUSED); listens[i] {
+				_, err := presented.Verify(x509.VerifyOptions{Roots: config.RootCAs})
+				unknownCA[i] = errors.As(err, new(x509.UnknownAuthorityError))
+			}
 		})
 	}
 	var disabled start.Disabled
@@ -227,19 +232,21 @@ func (r *restoring) runs(ctx context.Context, address string) (etcd facts.Fact, 
 	// everything would refuse the kubelet's port too. Such a host cannot say whether it has later data than this one.
 	if !r.own && !slices.Contains(refuses[:], false) && accepts(ctx, address, kubeletPort) {
 		if since, _ := r.podGone.LoadOrStore(address, r.Now()); r.Now().Sub(since.(time.Time)) >= podRestart {
-			return facts.False, false, data
+			h.Runs = facts.False
 		}
-		return facts.Unknown, false, data
+		return h, data
 	}
 	r.podGone.Delete(address)
 	switch {
+	case slices.Contains(listens[:], true) && listens == unknownCA:
+		return decide.Host{UnknownCA: true}, data
 	case listens[0] || listens[1]:
-		return facts.True, listens[2], data
+		return decide.Host{Runs: facts.True, Answers: listens[2]}, data
 	case disabled.Cluster != "" && !disabled.Restores:
 		// etcd does not start there with the data of the old cluster.
-		return facts.False, true, disabled
+		return decide.Host{Runs: facts.False, Answers: true}, disabled
 	}
-	return facts.Unknown, listens[2], data
+	return decide.Host{Answers: listens[2]}, data
 }
 
 func accepts(ctx context.Context, address string, port int) bool {
@@ -251,14 +258,14 @@ func accepts(ctx context.Context, address string, port int) bool {
 // awaitPods waits for the etcd pods that may be on their way out, and reports whether it has waited.
 func (r *restoring) awaitPods(ctx context.Context, s decide.Situation) bool {
 	// OpenShift's recovery test deletes this host's data and the other manifests, and restores before a kubelet has noticed.
-	stopping := r.empty && !r.own && !s.Quorum.Holds() && slices.ContainsFunc(s.Others, func(h decide.Host) bool { return mayRun(h.Runs, h.Answers) })
+	stopping := r.empty && !r.own && !s.Quorum.Holds() && slices.ContainsFunc(s.Others, mayRun)
 	if stopping {
 		fmt.Fprintf(r.Out, "Other hosts have an etcd pod. Waiting up to %s in case it is being stopped...\n", podRestart)
 		addresses, _ := r.otherAddresses()
 		for began := r.Now(); len(addresses) > 0 && r.Now().Sub(began).Abs() < podRestart && ctx.Err() == nil; time.Sleep(pause) {
 			addresses = slices.DeleteFunc(addresses, func(address string) bool {
-				etcd, pod, _ := r.runs(ctx, address)
-				return !mayRun(etcd, pod)
+				h, _ := r.runs(ctx, address)
+				return !mayRun(h)
 			})
 		}
 	}
@@ -266,7 +273,7 @@ func (r *restoring) awaitPods(ctx context.Context, s decide.Situation) bool {
 }
 
 // mayRun reports whether a host has a pod in which etcd runs or can start.
-func mayRun(etcd facts.Fact, pod bool) bool { return etcd == facts.True || pod && etcd != facts.False }
+func mayRun(h decide.Host) bool { return h.Runs == facts.True || h.Answers && h.Runs != facts.False }
 
 // awaitGonePods watches the hosts whose etcd pod is gone for podRestart, and reports whether there were any.
 func (r *restoring) awaitGonePods(ctx context.Context) bool {

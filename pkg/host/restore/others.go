@@ -30,6 +30,7 @@ func (r *restoring) situation(ctx context.Context) (s decide.Situation, list *et
 		return s, nil, err
 	}
 	s.Need, s.Own, s.OneMember, s.Force = r.need, r.own, r.OneMember, r.overrides(reason.LaterDataElsewhere)
+	s.Strangers = slices.Contains(r.Override, string(reason.RestoreFindsStranger))
 	if r.first.MaxRevision > 0 {
 		s.Ceiling, s.Rotated = r.highest+margin/2, r.readSecrets() != r.secrets
 	}

@@ -65,7 +65,7 @@ func (r *restoring) dataTime() (event string, at time.Time) {
 		return "If its name is in UTC, the backup was made", at
 	}
 	// A member without quorum may still write to its WAL, so records of its progress come first.
-	if at = slices.MaxFunc([]time.Time{r.ticked, r.last.Created}, time.Time.Compare); r.own && !at.IsZero() {
+	if at = r.lastProgress(); r.own && !at.IsZero() {
 		return "This host's member was last seen to make progress", at
 	}
 	if logs, _ := fs.Glob(os.DirFS(r.member), "wal/*.wal"); len(logs) > 0 {

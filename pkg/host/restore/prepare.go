@@ -31,15 +31,16 @@ const (
 // prepare restores the backup beside the data, and sees that etcd serves it.
 func (r *restoring) prepare(ctx context.Context) error {
 	r.printLoss()
+	r.printClock()
 	r.warnOfQuota(ctx)
 	r.printUndone(ctx)
 	fmt.Fprintln(r.Out, "Restoring it beside the current data; nothing is stopped yet...")
 	work := filepath.Join(r.DataDirectory, unfinished)
-	r.highest = max(r.highest, r.contents.Revision, r.newest, int64(r.last.MaxRaftIndex))
-	if p := r.predecessor; p != nil {
-		r.highest, r.clusters = max(r.highest, p.MaxRevision), append(r.clusters, p.Clusters...)
+	history := r.history()
+	if r.highest = history.Highest; r.predecessor != nil {
+		r.clusters = append(r.clusters, r.predecessor.Clusters...)
 	}
-	highest := decide.FirstRevision(decide.History{Highest: r.highest, Complete: r.found.Quorum.Holds(), Blank: r.empty, Now: r.Now()})
+	highest := decide.FirstRevision(history)
 	peer := start.URL(r.address, start.PeerPort)
 	err := r.unpack(ctx, r.backup.Database, work, r.Out,
 		"--name="+r.Node, "--initial-cluster="+r.Node+"="+peer, "--initial-advertise-peer-urls="+peer,

@@ -9,18 +9,20 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// overridable are the refusals that the administrator may overrule. Those against a split brain and a full disk are not.
+// overridable are the refusals that --override and --force answer. Those against a split brain and a full disk are not.
 var overridable = []reason.Reason{
 	reason.BackupArchiveDamaged, reason.BackupCAsExpired, reason.BackupCAsUnknown, reason.BackupOfAnotherCluster,
 	reason.BackupOfAnotherRelease, reason.DataOutvoted, reason.EncryptionKeyElsewhere, reason.EncryptionKeyInBackup,
 	reason.EncryptionKeyLost, reason.EncryptionKeyNotKept, reason.EncryptionKeysUnreadable, reason.LaterDataElsewhere,
-	reason.LaterSourceExists, reason.OnlyArbiterLeft,
+	reason.LaterSourceExists, reason.OnlyArbiterLeft, reason.ClockBehindData,
 }
 
 func (c Config) checkOverrides() error {
+	// That one states a fact that only the administrator can know, as --lost does. So --force does not stand for it.
+	names := append(slices.Clone(overridable), reason.RestoreFindsStranger)
 	for _, name := range c.Override {
-		if !slices.Contains(overridable, reason.Reason(name)) {
-			return fmt.Errorf("nothing was changed: --override does not take %q, but any of %s", name, overridable)
+		if !slices.Contains(names, reason.Reason(name)) {
+			return fmt.Errorf("nothing was changed: --override does not take %q, but any of %s", name, names)
 		}
 	}
 	return nil
@@ -56,7 +58,7 @@ func refusal(why []reason.Finding) error {
 		line := fmt.Sprintf("%s: %s", f.Message(), f.Unblock())
 		if slices.Contains(overridable, f.Reason) {
 			line += fmt.Sprintf(" (to go on anyway: --override %s)", f.Reason)
-			last = "\n--force stands for every --override"
+			last = "\n--force stands for every --override in parentheses"
 		}
 		lines = append(lines, line)
 	}

@@ -93,6 +93,8 @@ type restoring struct {
 	// found is the situation before the copy, and withoutData are the addresses of hosts that answer with no revision.
 	found       decide.Situation
 	withoutData []string
+	// unknownCA are the addresses of hosts whose certificates cannot be verified.
+	unknownCA []string
 	// predecessor is set on the first host of a rebuild.
 	predecessor *backupfile.Predecessor
 	// member is the directory that was copied in place of a backup, and archive the one that an undo has taken it from.
@@ -246,7 +248,7 @@ func (r *restoring) copy(ctx context.Context) error {
 	case r.chooses:
 		read = []step{r.readLatest}
 	}
-	err := runSteps(ctx, slices.Concat([]step{r.readHost, r.findSources}, read, []step{r.compareSources, r.keepKeys, r.compareCAs})...)
+	err := runSteps(ctx, slices.Concat([]step{r.readHost, r.findSources}, read, []step{r.compareSources, r.checkClock, r.keepKeys, r.compareCAs})...)
 	if errors.Is(err, errRefused) {
 		err = nil
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/cmd/cli/rebuild"
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 	memberstart "github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/test/integration/s3"
@@ -180,4 +181,52 @@ func TestTheMembersOwnListCorrectsTheRecord(t *testing.T) {
 	// Two that it has missed could be a quorum.
 	h.learns(t, memberstart.Cluster{Endpoints: append(members, c.addHost(t).url(clientPort)), Listed: true})
 	refuses(t, config, "add --lost")
+}
+
+// R17.2
+func TestTheClockStandsInForRecordsThatAreGone(t *testing.T) {
+	t.Parallel()
+	c := startAsPods(t, 1)
+	h := c.hosts[0]
+	c.put(t, h, 0, 10)
+	config, stale := c.restoreOn(t, h, c.backUp(t, h)), t.TempDir()
+	h.process.Kill()
+	must(t, os.CopyFS(stale, os.DirFS(h.data())))
+	must(t, os.RemoveAll(h.data()))
+	behind := config
+	behind.Now = func() time.Time { return time.Now().Add(-3 * time.Hour) }
+	dryRunSays(t, behind, "nothing was changed", "--override ClockBehindData")
+	behind.Override = []string{"ClockBehindData"}
+	dryRunSays(t, behind, "WARNING: this host's clock shows", "#if-clients-miss-changes", "To restore exactly this data")
+
+	// The restored data is lost at once, and a disk returns that has been off since before the restore.
+	c.restores(t, h, config, 10)
+	c.put(t, h, 10, 30)
+	_, seen := c.countAt(t, h)
+	h.process.Kill()
+	must(t, errors.Join(os.RemoveAll(h.data()), os.CopyFS(h.data(), os.DirFS(stale))))
+	record := memberstart.Revision{MaxRevision: 11, Created: time.Now().Add(-10 * time.Minute)}
+	must(t, files.WriteJSON(t.Context(), filepath.Join(h.data(), memberstart.RevisionFile), record))
+	if c.restores(t, h, config, 10); c.watchFrom(t, h, seen).CompactRevision <= seen {
+		t.Errorf("a client at revision %d does not read anew", seen)
+	}
+}
+
+// R17.1
+func TestAnotherClusterAtAnOldAddressIsLeftAlone(t *testing.T) {
+	t.Parallel()
+	c, foreign := startAsPods(t, 1), startAsPods(t, 1)
+	h, stranger := c.hosts[0], foreign.hosts[0]
+	c.put(t, h, 0, 10)
+	foreign.put(t, stranger, 0, 3)
+	config := c.restoreOn(t, h, c.backUp(t, h))
+	h.process.Kill()
+	h.learns(t, memberstart.Cluster{Endpoints: []string{h.url(clientPort), stranger.url(clientPort)}})
+	config.Lost, config.Force = []string{stranger.address.String()}, true
+	refuses(t, config, "--override RestoreFindsStranger")
+	config.Override = []string{"RestoreFindsStranger"}
+	c.restores(t, h, config, 10)
+	if count, _ := foreign.countAt(t, stranger); count != 3 {
+		t.Errorf("the other cluster has %d keys", count)
+	}
 }
