@@ -46,7 +46,9 @@ func (r *restoring) saveArchive(ctx context.Context) error {
 	}
 	r.archive = archive.Directory
 	// Without the file nothing is known of other hosts.
-	_ = files.ReadJSON(filepath.Join(archive.Directory, start.LatestFile), &r.undone)
+	if err := files.ReadJSON(filepath.Join(archive.Directory, start.LatestFile), &r.undone); err != nil {
+		r.warnUnasked("another host", err.Error())
+	}
 	if _, err := os.Stat(filepath.Join(archive.Member, "snap", "db")); err != nil {
 		return fmt.Errorf("%s has no etcd database: run the command on %s", archive.Directory, cmp.Or(r.undone.Host, "another host"))
 	}
@@ -68,6 +70,8 @@ func (r *restoring) archiveToUndo() (start.Archive, error) {
 			fmt.Fprintf(r.Out, "The same backup was restored twice, and both are undone. To undo only the second restore, name %s.\n", a.Directory)
 		} else if a.Restore || a.Cluster != 0 && a.Cluster != r.data.Cluster {
 			return a, nil
+		} else if a.Cluster == 0 {
+			r.warnUnasked(a.Directory, "its WAL cannot be read; to try it anyway, name that directory")
 		}
 	}
 	return start.Archive{}, fmt.Errorf("%s has no data from before a restore: run the command on the host of the restore", r.DataDirectory)

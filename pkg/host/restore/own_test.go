@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
@@ -42,6 +43,26 @@ func TestAnUndoGoesBackBeforeARestoreThatWasRepeated(t *testing.T) {
 		}
 		if a, err := r.archiveToUndo(); err == nil || !strings.Contains(err.Error(), "has not started") {
 			t.Errorf("%s: while restored data waits: got %s, %v", name, a.Directory, err)
+		}
+	}
+}
+
+// R17.7
+func TestAnUndoSaysWhatItCannotRead(t *testing.T) {
+	var said strings.Builder
+	r := &restoring{Config: Config{DataDirectory: t.TempDir(), Out: &said}}
+	damaged := fstest.MapFS{
+		start.BeforeRestore + "1/" + start.LatestFile: {Data: []byte("{")},
+		"member-removed-archive-2/wal/0.wal":          {Data: []byte("damaged")},
+	}
+	if err := os.CopyFS(r.DataDirectory, damaged); err != nil {
+		t.Fatal(err)
+	}
+	// The archive has no database, so this stops before it asks any host.
+	err := r.saveArchive(t.Context())
+	for _, want := range []string{"member-removed-archive-2 has later data", "another host has later data"} {
+		if !strings.Contains(said.String(), want) {
+			t.Errorf("%q is missing in %q, %v", want, &said, err)
 		}
 	}
 }
