@@ -103,17 +103,17 @@ func (c *cluster) follows(f, cause *Finding) bool {
 		return e != nil && e.severity != Info && e.code() == cause.Code
 	})
 	repeats := f.Subject != "" && cause.Subject == "" && cause.Code == topic
-	if among("MemberDown NodeNotReady", cause.Code) && slices.ContainsFunc(c.conditions, func(k condition) bool {
-		return k.subject() == f.Subject && k.followsRestart() &&
-			(len(f.Members) == 0 || slices.Contains(f.Members, cause.Members[0]))
-	}) {
+	switch k := f.from; {
+	case k != nil && among("MemberDown NodeNotReady", cause.Code) && k.followsRestart() &&
+		(len(f.Members) == 0 || slices.Contains(f.Members, cause.Members[0])):
 		return true
-	}
-	if !repeats && !among(leadsTo, topic) && !(exits && among(stop, topic)) {
+	case k != nil && k.kind == "StaticPodsAvailable" && cause.from != nil:
+		// It only counts the nodes that have a revision. A controller that fails says why none has.
+		return cause.from.is(conditions.Stock) && strings.HasSuffix(cause.from.kind, "Degraded")
+	case !repeats && !among(leadsTo, topic) && !(exits && among(stop, topic)):
 		return false
-	}
-	if len(f.Members) == 0 || cause.Code == "CertificateExpired" || cause.Code == QuorumLost || !among(ofOneMember, topic) ||
-		f.Code == QuorumLost && !c.listed {
+	case len(f.Members) == 0 || cause.Code == "CertificateExpired" || cause.Code == QuorumLost || !among(ofOneMember, topic) ||
+		f.Code == QuorumLost && !c.listed:
 		return true
 	}
 	return slices.ContainsFunc(f.Members, func(node string) bool {

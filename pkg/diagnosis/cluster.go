@@ -86,6 +86,8 @@ type member struct {
 	weakness facts.Weakness
 }
 
+func (m *member) leaderless() bool { return m.status != nil && m.status.Leader == 0 }
+
 type state int
 
 const (

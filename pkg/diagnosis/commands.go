@@ -8,6 +8,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
+const readKubeletLog = "read the kubelet's log: `{host} journalctl -u kubelet -n 200`"
+
 var plainURL = regexp.MustCompile(`^(https?://)?[\w.:\[\]-]+$`)
 
 // urlArgument returns a URL for a command that a user may paste, or a placeholder if a shell would obey any of it.
@@ -61,7 +63,7 @@ func (c *cluster) onHost(node string) string {
 	switch {
 	case c.HostFiles:
 		return "sudo"
-	case c.notReady(node) != nil || c.lostQuorum() || len(c.Alarms) > 0:
+	case c.notReady(node) != nil || c.nodeGone(node) || c.lostQuorum() || len(c.Alarms) > 0:
 		return "ssh core@" + argument(node) + " sudo"
 	}
 	return "oc debug node/" + argument(node) + " -- chroot /host"
@@ -70,12 +72,10 @@ func (c *cluster) onHost(node string) string {
 // logsOf advises reading the log of a container, unless that was done.
 func (c *cluster) logsOf(node, container string) string {
 	switch {
-	case container == "etcd" && c.logOf(node) != nil:
-		return c.fill("read the kubelet's log too: `{host} journalctl -u kubelet -n 200`", node)
+	case container == "etcd" && c.logOf(node) != nil, c.notReady(node) != nil, c.nodeGone(node):
+		return c.fill(readKubeletLog, node)
 	case c.HostFiles:
 		return "collect etcd's log from that host too"
-	case c.notReady(node) != nil:
-		return c.fill("read the kubelet's log: `{host} journalctl -u kubelet -n 200`", node)
 	}
 	return "read `oc logs -n openshift-etcd etcd-" + argument(node) + " -c " + argument(container) + "`"
 }

@@ -90,11 +90,9 @@ func (c *cluster) restarting() bool {
 
 // availability quotes what the ClusterOperator says of the members; it is empty if that is nothing.
 func (c *cluster) availability() string {
-	if c.ClusterOperator != nil && !c.OperatorAway {
-		for _, k := range c.ClusterOperator.Status.Conditions {
-			if k.Type == "Available" && k.Message != "" {
-				return "ClusterOperator etcd last said " + quote(k.Message)
-			}
+	for _, k := range cmp.Or(c.ClusterOperator, &configv1.ClusterOperator{}).Status.Conditions {
+		if k.Type == "Available" && k.Message != "" && !c.OperatorAway {
+			return "ClusterOperator etcd last said " + quote(k.Message)
 		}
 	}
 	return ""
@@ -275,7 +273,7 @@ func badConditions(c *cluster) []Finding {
 			continue
 		}
 		f := Finding{
-			Code: "EtcdCondition", Subject: k.subject(), Severity: k.severity(), Members: k.nodes,
+			Code: "EtcdCondition", Subject: k.subject(), Severity: k.severity(), Members: k.nodes, from: &k,
 			Message:  fmt.Sprintf("%s reports %s=%s", k.source, k.kind, k.status),
 			Evidence: []Citation{c.cite(k.source, "%s", words(": ", k.kind+"="+k.status+since(k.since), k.reason, strings.ReplaceAll(k.message, "\n", "; ")))},
 			Remedy:   "act on the message above; for details, " + readOperatorLog,

@@ -143,7 +143,7 @@ type Latency struct {
 	At                   time.Time
 }
 
-// CSR is a kubelet's request for a client certificate that was neither approved nor denied. Node may be unknown.
+// CSR is a kubelet's pending request for a client certificate, or for a serving one if it has no Node. Node may be unknown.
 type CSR struct{ File, Name, Node string }
 
 // Alert is one firing Prometheus alert about etcd or a control-plane host.

@@ -214,7 +214,8 @@ func (c *cluster) stuckContainer(pod *corev1.Pod) *corev1.ContainerStatus {
 		c.within(restartTimeout, Later(c.awaySince(node), pod.CreationTimestamp.Time)) || c.notReady(node) != nil {
 		return nil
 	}
-	return &waiting[0]
+	// The others only wait for an init container that still runs.
+	return cmp.Or(facts.Find(pod.Status.InitContainerStatuses, func(s corev1.ContainerStatus) bool { return s.State.Running != nil && !s.Ready }), &waiting[0])
 }
 
 func waitingContainers(c *cluster) []Finding {
@@ -224,14 +225,17 @@ func waitingContainers(c *cluster) []Finding {
 		if s == nil || c.removed(pod.Spec.NodeName) {
 			continue
 		}
-		why := words(": ", s.State.Waiting.Reason, s.State.Waiting.Message)
+		waiting := cmp.Or(s.State.Waiting, &corev1.ContainerStateWaiting{Reason: "Running"})
+		what, why := "container "+s.Name+" of pod "+pod.Name, words(": ", waiting.Reason, waiting.Message)
 		f := Finding{
 			Code: "ContainerWaiting", Severity: Warning, Members: []string{pod.Spec.NodeName},
-			Message:  "container " + s.Name + " of pod " + pod.Name + " cannot start: " + quote(why),
+			Message:  what + " cannot start: " + quote(why),
 			Evidence: []Citation{c.cite(SourcePods, "%s: %s", pod.Name, why)},
 			Remedy:   "read the pod's events: `oc describe pod -n openshift-etcd " + argument(pod.Name) + "`",
 		}
-		if strings.Contains(s.State.Waiting.Reason, "Image") {
+		if s.State.Running != nil {
+			f.Message, f.Remedy = what+" has not finished", c.logsOf(pod.Spec.NodeName, s.Name)
+		} else if strings.Contains(waiting.Reason, "Image") {
 			f.Remedy = "check that the node can pull the image: the registry or its mirror, the pull secret and the proxy"
 		}
 		found = append(found, f)

@@ -61,7 +61,7 @@ func unlistedMembers(c *cluster) []Finding {
 func noLeader(c *cluster) []Finding {
 	f := Finding{Code: noLeaderCode, Severity: warnIf(!c.changing()), Remedy: checkElections}
 	for _, m := range c.voters(answers) {
-		if m.status != nil && m.status.Leader == 0 {
+		if m.leaderless() {
 			f.Members = append(f.Members, m.name)
 			f.Evidence = append(f.Evidence, c.cite(SourceStatus, "%s: no leader in term %d", m.name, m.status.Term))
 		}

@@ -263,12 +263,8 @@ func quorumLost(c *cluster) []Finding {
 			len(healthy), all, facts.Quorum(all)),
 		Remedy: c.regainQuorum(),
 	}
-	leaderless := 0
 	for _, m := range failing {
 		f.Evidence = append(f.Evidence, c.whyDown(m)...)
-		if m.status != nil && m.status.Leader == 0 {
-			leaderless++
-		}
 	}
 	if !c.listed {
 		f.Message = fmt.Sprintf("quorum is probably lost: %d of %d endpoints are not healthy", len(failing), all)
@@ -279,7 +275,7 @@ func quorumLost(c *cluster) []Finding {
 	if c.listed && c.spareVoters() >= 0 {
 		f.Message = "quorum is probably lost: no member is known to be healthy"
 	}
-	if leaderless > 0 {
+	if leaderless := facts.Count(failing, (*member).leaderless); leaderless > 0 {
 		f.Message += ", and " + count(leaderless, "member answers", "members answer") + " without a leader"
 	}
 	if away := slices.DeleteFunc(failing, func(m *member) bool { return c.notReady(m.node) == nil }); len(away) > 0 {
@@ -296,7 +292,7 @@ func (c *cluster) whyDown(m *member) []Citation {
 	if m.probe.Served.Fails() {
 		why = append(why, c.cite(SourceHealth, "%s", words(": ", m.name, m.probe.Error)))
 	}
-	if m.status != nil && m.status.Leader == 0 {
+	if m.leaderless() {
 		why = append(why, c.cite(SourceStatus, "%s answers, but has no leader", m.name))
 	}
 	if c.listed && m.Name == "" {
@@ -337,7 +333,7 @@ func membersDown(c *cluster) []Finding {
 			Message: "member " + m.name + " is down" + since(c.awaySince(m.node)),
 			Remedy:  drainNoOther + ". Check the host, and " + c.logsOf(m.node, "etcd"),
 		}
-		if m.status != nil && m.status.Leader == 0 {
+		if m.leaderless() {
 			f.Message = "member " + m.name + " is cut off from the others: it runs, but has no leader"
 			f.Remedy = drainNoOther + ". Check the network and the firewalls between it and the others, on TCP port 2380"
 		} else if c.listed && m.Name == "" {

@@ -132,6 +132,19 @@ func kubeletCertificates(c *cluster) []Finding {
 	return f.ifAnyMember()
 }
 
+const checkHostName = "check whether the host has lost its name, and approve no CSR for a wrong one: `{host} hostnamectl`. " +
+	"If it has not, " + readKubeletLog
+
+// csrUnderOtherName is a clause about a CSR that may be from the silent kubelet of a node; empty if there is none.
+func (c *cluster) csrUnderOtherName(node string) string {
+	csr := facts.Find(c.PendingCSRs, func(csr CSR) bool { return c.nodeGone(csr.Node) })
+	if csr == nil || c.notReady(node).Status != corev1.ConditionUnknown ||
+		slices.ContainsFunc(c.known.Machines, func(m facts.Machine) bool { return m.NodeRef == "" }) {
+		return ""
+	}
+	return ", and a CSR of unknown node " + csr.Node + " is pending"
+}
+
 func (c *cluster) owner(node string) string {
 	if machine, _ := c.machineOf(node); machine != "" {
 		return "Node " + node + " (Machine " + machine + ")"
@@ -157,7 +170,9 @@ func nodeConditions(c *cluster) []Finding {
 			switch {
 			case k.Type == corev1.NodeReady && k.Status != corev1.ConditionTrue:
 				f.Code, f.Message = "NodeNotReady", "control-plane Node "+n.Name+" is NotReady"
-				if k.Message != "" {
+				if csr := c.csrUnderOtherName(n.Name); csr != "" {
+					f.Message, f.Remedy = f.Message+csr, c.fill(checkHostName, n.Name)
+				} else if k.Message != "" {
 					f.Message += ": " + quote(k.Message)
 				}
 				if c.plannedWork(n.Name) != "" || c.joins(n.Name) {
@@ -219,9 +234,7 @@ func crashLooping(s *corev1.ContainerStatus) bool {
 	return s.State.Waiting != nil && s.State.Waiting.Reason == "CrashLoopBackOff"
 }
 
-func (c *cluster) crashLoops(node string) bool {
-	return crashLooping(c.etcdOn(node))
-}
+func (c *cluster) crashLoops(node string) bool { return crashLooping(c.etcdOn(node)) }
 
 // lastExit returns how a container last exited, and when; the time is zero if it is not recorded.
 func lastExit(s *corev1.ContainerStatus) (*corev1.ContainerStateTerminated, time.Time) {
@@ -230,6 +243,11 @@ func lastExit(s *corev1.ContainerStatus) (*corev1.ContainerStateTerminated, time
 		return exit, s.State.Running.StartedAt.Time
 	}
 	return exit, exit.FinishedAt.Time
+}
+
+// nodeGone reports whether it is known that no Node has a name.
+func (c *cluster) nodeGone(node string) bool {
+	return node != "" && c.read(SourceNodes) && c.node(node) == nil
 }
 
 // removed reports whether a node has neither a Node nor a voter any more. Its pods and Secrets can outlast it.

@@ -146,6 +146,9 @@ type Finding struct {
 	Subject string `json:"subject,omitempty"`
 	// CausedBy is the code of the finding above from which it follows.
 	CausedBy string `json:"causedBy,omitempty"`
+
+	// from is the condition that it reports, if any.
+	from *condition
 }
 
 // Citation is one piece of evidence: a figure or quotation, with its time if it has one, and the file that holds it.

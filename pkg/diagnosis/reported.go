@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -104,10 +103,6 @@ func certificates(c *cluster) []Finding {
 
 // ofRemovedNode reports whether a Secret is left over from a removed node.
 func (c *cluster) ofRemovedNode(secret string) bool {
-	for _, prefix := range []string{"etcd-peer-", "etcd-serving-metrics-", "etcd-serving-"} {
-		if node, is := strings.CutPrefix(secret, prefix); is {
-			return c.removed(node)
-		}
-	}
-	return false
+	match := namesSecret.FindStringSubmatch(secret)
+	return match != nil && match[0] == secret && c.removed(match[1])
 }

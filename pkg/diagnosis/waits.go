@@ -117,7 +117,12 @@ func (c *cluster) waits() (all []Wait) {
 	add(c.followRollout(), facts.First(c.conditions, func(k condition) bool { return k.kind == "NodeInstallerProgressing" }).since, restartTimeout)
 	add(c.followUpgrade(), c.versionCondition("Progressing", "True").LastTransitionTime.Time, upgradeTimeout)
 	if refused := c.versionCondition("ReleaseAccepted", "False"); refused.Message != "" {
-		add(endsAt(upgradeLink, fixUpgrade, Citation{"ClusterVersion", refused.Message}), refused.LastTransitionTime.Time, restartTimeout)
+		w := endsAt(upgradeLink, fixUpgrade, Citation{"ClusterVersion", refused.Message})
+		backup := facts.First(c.Pods, func(p corev1.Pod) bool { return strings.HasPrefix(p.Name, "cluster-backup") })
+		if said := c.podSays(&backup); said.Text != "" && strings.Contains(refused.Message, "RecentBackup") {
+			w = endsAt("pod "+backup.Name, fixUpgrade, said).behind(upgradeLink)
+		}
+		add(w, refused.LastTransitionTime.Time, restartTimeout)
 	}
 	// A pool that cannot render its configuration updates no node.
 	if pool := c.remark("MachineConfigPool", "master", c.At); len(all) == 0 && pool.Text != "" && pool.Text != Paused {
@@ -265,13 +270,21 @@ func (c *cluster) followHost(node string) (w *Wait) {
 	case cause != nil && !c.works(node):
 		w = endsAt(cause.Message, "follow the finding "+cause.Code)
 	case ready != nil:
-		w = endsAt("its Node is NotReady", c.fill("check that the host runs, and read the kubelet's log: `{host} journalctl -u kubelet -n 200`"+ifLost, node),
+		w = endsAt("its Node is NotReady", c.fill("check that the host runs, and "+readKubeletLog+ifLost, node),
 			machineError, c.cite(SourceNodes, "%s", ready.Message))
 		if state := c.Machines[machine].Annotations["machine.openshift.io/instance-state"]; among("stopped terminated deallocated poweredoff shutoff", strings.ToLower(state)) {
 			w.Chain[0] = "its instance is " + state
+		} else if csr := c.csrUnderOtherName(node); csr != "" && machineError.Text == "" {
+			w = endsAt(w.Chain[0]+csr, c.fill(checkHostName+ifLost, node))
 		}
-	case node != "" && c.node(node) == nil && c.read(SourceNodes) && node != facts.BootstrapMember:
+	case c.nodeGone(node) && node != facts.BootstrapMember:
 		w = endsAt("its Node is gone", c.fill("find out whether its host still exists"+ifLost, node), machineError)
+		// A node without a voter is what would take its place.
+		if f := facts.Find(c.findings, func(f Finding) bool {
+			return f.Code == "ContainerWaiting" && !c.hostsVoter(f.Members[0]) && !c.replaced(f.Members[0])
+		}); f != nil && c.listed && w.Quote.Text == "" {
+			w.Chain, w.Remedy = append(w.Chain, f.Message), "follow the finding "+f.Code+", and "+w.Remedy
+		}
 	case fatal != nil && c.crashLoops(node) && c.current(fatal.At):
 		// The exits of a member that is joining have no finding.
 		w = endsAt("etcd on "+node+" exits", "act on that message", Citation{c.logOf(node).File, fatal.Text})
@@ -331,8 +344,10 @@ func (c *cluster) followOperator(change, node string) *Wait {
 		// The conditions about a member that is down only repeat that it is.
 		return c.followHost(node)
 	}
-	for _, f := range c.findings {
-		if f.Severity != Info && strings.HasSuffix(f.Code, "Condition") && (node == "" || len(f.Members) == 0 || slices.Contains(f.Members, node)) {
+	for i, f := range c.findings {
+		// What fails for one node can keep the revision from all.
+		ofAll := len(f.Members) == 0 || i+1 < len(c.findings) && c.findings[i+1].CausedBy == f.Code
+		if f.Severity != Info && strings.HasSuffix(f.Code, "Condition") && (node == "" || ofAll || slices.Contains(f.Members, node)) {
 			return endsAt(f.Message, "follow the finding "+f.Code)
 		}
 	}

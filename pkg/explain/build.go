@@ -150,7 +150,7 @@ func (b *builder) machines() []Machine {
 			Name: string(m.Name), Phase: Text(m.Phase), Deleting: m.Deleting, DeletionTimestamp: timeOrNull(m.DeletionTimestamp),
 			Hook:       map[facts.Hook]string{facts.HookMissing: "Missing", facts.HookPresent: "Present", facts.HookWrongOwner: "WrongOwner"}[m.Hook],
 			OtherHooks: []OtherHook{}, Action: string(verdict.Action), Node: Text(m.NodeRef), Member: member, MemberID: id,
-			Troubles: orEmpty(b.machineTroubles(m.Name)), HookOwner: b.hookOwner(m.Name), Finding: b.finding(about), Unblock: b.unblock(about),
+			Troubles: orEmpty(observe.MachineTroubles(b.machineObject(m.Name))), HookOwner: b.hookOwner(m.Name), Finding: b.finding(about), Unblock: b.unblock(about),
 		}
 		for _, h := range m.OtherHooks {
 			row.OtherHooks = append(row.OtherHooks, OtherHook(h))
@@ -167,12 +167,8 @@ func (b *builder) machines() []Machine {
 	return rows
 }
 
-func (b *builder) machineTroubles(name facts.MachineName) []string {
-	return observe.MachineTroubles(new(b.machineObject(name)))
-}
-
-func (b *builder) machineObject(name facts.MachineName) machinev1beta1.Machine {
-	return facts.First(b.Objects.ControlPlaneMachines(), func(m machinev1beta1.Machine) bool { return m.Name == string(name) })
+func (b *builder) machineObject(name facts.MachineName) *machinev1beta1.Machine {
+	return new(facts.First(b.Objects.ControlPlaneMachines(), func(m machinev1beta1.Machine) bool { return m.Name == string(name) }))
 }
 
 // hookOwner is who owns the hook of a Machine that has the operator's name for it; empty where the operator does.

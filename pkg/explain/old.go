@@ -43,8 +43,5 @@ func (e *Explanation) WithoutOldReports(away *Away, contradicted []Member) {
 
 // NotRunning says why no operator runs, and what to do; it is empty if one does, as far as is known.
 func (e *Explanation) NotRunning() string {
-	if i := slices.IndexFunc(e.Warnings, func(w Warning) bool { return w.Reason == OperatorNotRunning }); i >= 0 {
-		return e.Warnings[i].Message
-	}
-	return ""
+	return facts.First(e.Warnings, func(w Warning) bool { return w.Reason == OperatorNotRunning }).Message
 }

@@ -22,7 +22,7 @@ type Restore struct {
 
 // waitForRestore replaces the remedies that do not apply while a restored cluster grows back.
 const (
-	waitForRestore = nothingToDo + ": " + membersRejoin
+	waitForRestore = reason.Nothing + ": " + membersRejoin
 	membersRejoin  = "the members of the restored cluster join by themselves"
 )
 

@@ -22,9 +22,6 @@ import (
 // columns is how wide a line is that is wrapped.
 const columns = 100
 
-// nothingToDo is the remedy of a Reason that needs no action.
-const nothingToDo = reason.Nothing
-
 // JSON returns the document as indented JSON. Characters that a terminal would obey are escaped.
 func (e *Explanation) JSON() ([]byte, error) {
 	var out bytes.Buffer
@@ -69,7 +66,7 @@ func withRemedy(sentence, unblock string) string {
 }
 
 func remedy(unblock string) string {
-	if unblock == nothingToDo || unblock == "" {
+	if unblock == reason.Nothing || unblock == "" {
 		return ""
 	}
 	if unblock == waitForRestore {
@@ -514,7 +511,7 @@ func (p *page) rollout(e *Explanation) {
 	p.section(e.ifOurs("ROLLOUT"))
 	say := func(what string, allowed facts.Fact, f Finding, unblock string) {
 		if allowed.Holds() {
-			unblock = nothingToDo
+			unblock = reason.Nothing
 		}
 		p.say("  "+what+" "+word(allowed, "allowed", "refused")+": ", withRemedy(f.String(), unblock))
 	}

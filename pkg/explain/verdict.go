@@ -104,13 +104,9 @@ func (e *Explanation) calm() bool {
 // grave reports whether the diagnosis has found something that should keep everybody from draining a node. A broken
 // link and a weak member are left to the gate.
 func (e *Explanation) grave() bool {
-	if e.Diagnosis == nil {
-		return false
-	}
-	rest := diagnosis.Report{Findings: slices.DeleteFunc(slices.Clone(e.Diagnosis.Findings), func(f diagnosis.Finding) bool {
-		return f.Code == string(reason.PeerLinkBroken) || f.Code == "MemberWeak"
-	})}
-	return rest.Grave()
+	return e.Diagnosis != nil && slices.ContainsFunc(e.Diagnosis.Findings, func(f diagnosis.Finding) bool {
+		return (f.Severity == diagnosis.Outage || f.Severity == diagnosis.Critical) && f.Code != string(reason.PeerLinkBroken) && f.Code != "MemberWeak"
+	})
 }
 
 // outdatesAdvice reports whether the diagnosis has found something after which earlier advice of the operator can do harm.

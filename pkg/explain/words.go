@@ -134,7 +134,7 @@ func (b *builder) replacement(f reason.Finding) string {
 		return "; " + b.finding(joins).String()
 	}
 	if m := decide.MachineWithoutNode(b.view); m != nil {
-		return strings.Join(append([]string{"; Machine " + string(m.Name) + " is " + cmp.Or(m.Phase, "of unknown phase") + " and has no node yet"}, b.machineTroubles(m.Name)...), "; ")
+		return strings.Join(append([]string{"; Machine " + string(m.Name) + " is " + cmp.Or(m.Phase, "of unknown phase") + " and has no node yet"}, observe.MachineTroubles(b.machineObject(m.Name))...), "; ")
 	}
 	return ""
 }
@@ -228,7 +228,7 @@ func (b *builder) quorumHeld() Quorum {
 		why := append([]string{"it is not known whether etcd has quorum, because the member list could not be read"}, b.unread("member_list.json")...)
 		return Quorum{facts.Unknown, Finding{rule, quorumUnknown, strings.Join(why, ": ")}, keepAllUnsure}
 	case held.Holds():
-		return Quorum{held, Finding{rule, quorumHeld, message}, nothingToDo}
+		return Quorum{held, Finding{rule, quorumHeld, message}, reason.Nothing}
 	case b.Diagnosis != nil && b.Diagnosis.QuorumProved:
 		return Quorum{held, Finding{rule, quorumUnknown, message + "; a read has succeeded, so more than that take part"}, keepAllUnsure}
 	case held == facts.Unknown:

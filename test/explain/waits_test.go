@@ -48,6 +48,17 @@ func degraded(message string) func(*gather) {
 	}
 }
 
+func pendingCSR(t *testing.T, name, signer, node string) func(*gather) {
+	request, err := x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{Subject: pkix.Name{CommonName: "system:node:" + node}},
+		ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return withFile("cluster-scoped-resources/certificates.k8s.io/certificatesigningrequests/"+name+".yaml",
+		fmt.Sprintf("metadata: {name: %s}\nspec: {signerName: kubernetes.io/%s, request: %s}",
+			name, signer, base64.StdEncoding.EncodeToString(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE REQUEST", Bytes: request}))))
+}
+
 // firstLine also checks that the text fits one screen.
 func firstLine(t *testing.T, text string) string {
 	t.Helper()
@@ -105,6 +116,13 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 			g.set("namespaces/openshift-etcd/pods/i/i.yaml", "{metadata: {name: installer-1-retry-1-node-d}, spec: {nodeName: node-d}, status: "+podStatus+"}\n")
 		}
 	}
+	initializing := func(g *gather) {
+		g.set("namespaces/openshift-etcd/pods/d/d.yaml", `{metadata: {name: etcd-node-d, labels: {app: etcd}, creationTimestamp: "`+longAgo+`"},
+ spec: {nodeName: node-d}, status: {containerStatuses: [{name: etcd, state: {waiting: {reason: PodInitializing}}}],
+ initContainerStatuses: [{name: sidecar, ready: true, state: {running: {}}}, {name: setup, state: {running: {}}}]}}`+"\n")
+	}
+	deadB := edits{ft.HostDead(ft.B, time.Hour)}
+	silent := func(g *gather) { g.replace(nodesAt+"b.yaml", "\"False\"\n    type: Ready", "Unknown\n    type: Ready") }
 	atRevision5 := func(g *gather) {
 		g.set(etcdResource, strings.ReplaceAll(g.get(etcdResource), "Revision: 1", "Revision: 5"))
 	}
@@ -165,6 +183,15 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		}, `MachineConfigPool infra: "spec.paused is true"`},
 		{nil, changes{degraded("InstallerControllerDegraded: effect\nRevisionControllerDegraded: cause")}, `"cause"`},
 		{nil, changes{degraded("OtherDegraded: effect\nNodeControllerDegraded: cause")}, `"cause"`},
+		{deadB, changes{pendingCSR(t, "x", "kubelet-serving", "fedora")}, `down -> its Node is NotReady;`},
+		{deadB, changes{silent, pendingCSR(t, "x", "kubelet-serving", "fedora")}, `NotReady, and a CSR of unknown node fedora is pending`},
+		{deadB, changes{silent, pendingCSR(t, "x", "kubelet-serving", "node-b")}, `node-b is down.* -> its Node is NotReady[:;]`},
+		{append(deadB, ft.NewMachine(ft.D)), changes{silent, pendingCSR(t, "x", "kube-apiserver-client-kubelet", "new")}, `its Node is NotReady[:;]`},
+		{edits{deleted, ft.NewNode(ft.D)}, changes{initializing}, `container setup of pod etcd-node-d has not finished`},
+		{append(deadB, ft.NodeGone(ft.B), ft.NewNode(ft.D)), changes{initializing}, `its Node is gone -> container setup of pod etcd-node-d`},
+		{nil, changes{status(configAt+"clusterversions/version.yaml", `conditions: [{type: ReleaseAccepted, status: "False", message: "RecentBackup: no"}]`),
+			withFile("namespaces/openshift-etcd/pods/i/i.yaml", `{metadata: {name: cluster-backup}, status: {phase: Failed, message: no room}}`),
+		}, `upgrade unfinished -> pod cluster-backup: "no room"`},
 		{nil, changes{upgrade, slowDisk}, `^AT RISK: slow disk syncs`},
 		{edits{ft.HostDead(ft.B, time.Hour)}, changes{func(g *gather) { g.replace(nodesAt+"b.yaml", "type: Ready", "type: Ready\n    message: no PLEG") }},
 			`member node-b is down.* -> its Node is NotReady: "no PLEG"; one more failure`},
@@ -287,16 +314,25 @@ func TestThePageShowsMachinesAndTheChain(t *testing.T) {
 func TestOnlyTheMachinesOwnCSRIsApproved(t *testing.T) {
 	g := stockGather(t, ft.Deleting(ft.C), ft.NewMachine(ft.D), ft.Machine(ft.D, func(m *facts.Machine) { m.Phase = "Provisioned" }))
 	for _, row := range [][3]string{{"a", "worker-7", "!certificate approve"}, {"z", "machine-d", "certificate approve z"}} {
-		request, err := x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{Subject: pkix.Name{CommonName: "system:node:" + row[1]}},
-			ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)))
-		if err != nil {
-			t.Fatal(err)
-		}
-		g.set("cluster-scoped-resources/certificates.k8s.io/certificatesigningrequests/"+row[0]+".yaml",
-			fmt.Sprintf("metadata: {name: %s}\nspec: {signerName: kubernetes.io/kube-apiserver-client-kubelet, request: %s}\n",
-				row[0], base64.StdEncoding.EncodeToString(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE REQUEST", Bytes: request}))))
+		pendingCSR(t, row[0], "kube-apiserver-client-kubelet", row[1])(g)
 		g.says("", "of "+row[1]+" is pending", row[2])
 	}
+}
+
+func TestAControllersErrorComesBeforeTheCountOfActiveNodes(t *testing.T) {
+	g := stockGather(t)
+	degraded("ScriptControllerDegraded: node-c is odd")(g)
+	g.replace(etcdResource, "nodeName: node-b", "nodeName: node-b\n    targetRevision: 9")
+	g.replace(etcdResource, "conditions:\n", "conditions:\n  - {type: StaticPodsAvailable, status: 'False', message: effect}\n")
+	if text, _ := g.run("explain", "--from-dir"); !strings.Contains(firstLine(t, text), "is odd") || !strings.Contains(text, "node-b -> ScriptController") {
+		t.Error(text)
+	}
+}
+
+func TestNoLogIsAskedOfANodeThatIsGone(t *testing.T) {
+	g := stockGather(t, ft.HostDead(ft.B, time.Hour), ft.NodeGone(ft.B))
+	g.remove(logOfB)
+	g.says("AT RISK", "ssh core@node-b", "!oc logs -n openshift-etcd etcd-node-b", "!oc debug node/node-b")
 }
 
 func TestNoMachineIsAdvisedThatCannotHelp(t *testing.T) {

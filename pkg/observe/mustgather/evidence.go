@@ -38,7 +38,7 @@ var sources = map[diagnosis.Source]string{
 func (g *gathering) addEvidence(result *Gathered) {
 	e := &result.Evidence
 	e.At, e.Certificates, e.Alerts = result.At, g.certificates(result.ConfigMaps), g.alerts(result.Objects.Nodes.Items)
-	e.ObjectCounts, e.PendingCSRs, e.Latencies = g.objectCounts(), g.pendingCSRs(), g.latencies
+	e.ObjectCounts, e.PendingCSRs, e.Latencies = g.objectCounts(), g.pendingCSRs(&result.Objects), g.latencies
 	e.FIPS = fipsMode(slices.Concat(decode[corev1.ConfigMap](g, "ConfigMap bootstrap"), result.ConfigMaps))
 	for _, c := range result.ConfigMaps {
 		if c.Name == observe.MembersConfigMap {
@@ -205,10 +205,11 @@ type csr struct {
 	Status            struct{ Conditions []struct{} }
 }
 
-func (g *gathering) pendingCSRs() (pending []diagnosis.CSR) {
+func (g *gathering) pendingCSRs(o *observe.Objects) (pending []diagnosis.CSR) {
 	where := g.where(csrs)
 	for _, r := range decode[csr](g, csrs) {
-		if r.Spec.SignerName != "kubernetes.io/kube-apiserver-client-kubelet" || len(r.Status.Conditions) > 0 {
+		serving := r.Spec.SignerName == "kubernetes.io/kubelet-serving"
+		if !serving && r.Spec.SignerName != "kubernetes.io/kube-apiserver-client-kubelet" || len(r.Status.Conditions) > 0 {
 			continue
 		}
 		found := diagnosis.CSR{File: where, Name: r.Name}
@@ -218,7 +219,10 @@ func (g *gathering) pendingCSRs() (pending []diagnosis.CSR) {
 				found.Node = strings.TrimPrefix(request.Subject.CommonName, "system:node:")
 			}
 		}
-		pending = append(pending, found)
+		owns := func(n corev1.Node) bool { return n.Name == found.Node }
+		if !serving || found.Node != "" && !slices.ContainsFunc(o.Nodes.Items, owns) && !slices.ContainsFunc(o.OtherNodes.Items, owns) {
+			pending = append(pending, found)
+		}
 	}
 	return pending
 }

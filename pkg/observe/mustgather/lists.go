@@ -51,7 +51,7 @@ func neededOf(at location, text []byte) []byte {
 	}
 	m := head.Metadata
 	if wanted, filtered := map[string]bool{
-		"Pod":                      slices.Contains([]string{"etcd", "guard", "installer"}, m.Labels["app"]) && (at.layout != prow || m.Namespace == "openshift-etcd"),
+		"Pod":                      (slices.Contains([]string{"etcd", "guard", "installer"}, m.Labels["app"]) || strings.HasPrefix(m.Name, "cluster-backup")) && (at.layout != prow || m.Namespace == "openshift-etcd"),
 		operatorPods:               m.Labels["app"] == "etcd-operator",
 		"ConfigMap etcd-endpoints": strings.HasPrefix(m.Name, "etcd-") || m.Name == "cluster-config-v1",
 		"ConfigMap bootstrap":      m.Name == "bootstrap" || m.Name == "cluster-config-v1",
