@@ -31,7 +31,7 @@ var errNoBackup = errors.New("nothing was changed: specify the backup directory"
 func restoreCommand() *cobra.Command {
 	c := &restore.Config{OneMember: os.Getenv("ETCD_ETCDCTL_RESTORE") != ""}
 	return takingBackup(restoring(c, &cobra.Command{
-		Use:   "restore BACKUP",
+		Use:   "restore [BACKUP]",
 		Short: "Restore etcd on this host from a backup",
 		Long: `Restore etcd on this host from a backup. The operator re-adds the other members.
 The backup is first checked and restored beside the current data. Only then is etcd stopped; its old data is kept.
