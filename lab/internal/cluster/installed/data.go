@@ -32,6 +32,9 @@ func (e *Etcd) Restore(ctx context.Context, reaper *process.Reaper, program stri
 	var cluster []string
 	for _, host := range first {
 		cluster = append(cluster, host.Name+"="+members.PeerURL(host.Address.String()))
+		if host.Role == hosts.Arbiter {
+			e.arbiters = append(e.arbiters, host.Name)
+		}
 	}
 	group, _ := errgroup.WithContext(ctx)
 	for _, host := range first {

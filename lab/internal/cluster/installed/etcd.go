@@ -37,6 +37,8 @@ type Etcd struct {
 	Client          certs.Pair
 	// cluster is the id of the cluster, in hexadecimal.
 	cluster string
+	// arbiters are the names of those among the first hosts.
+	arbiters []string
 	// issued are the certificates of members, by the names of their Secrets.
 	issued map[string]certs.Pair
 }
@@ -74,7 +76,7 @@ func (e *Etcd) Install(ctx context.Context, host *hosts.Host, addresses []string
 	for _, address := range addresses {
 		endpoints = append(endpoints, members.ClientURL(address))
 	}
-	cluster, err := json.Marshal(start.Cluster{ID: e.cluster, Endpoints: endpoints})
+	cluster, err := json.Marshal(start.Cluster{ID: e.cluster, Endpoints: endpoints, Arbiters: e.arbiters})
 	if err != nil {
 		return fmt.Errorf("encode the members' addresses: %w", err)
 	}

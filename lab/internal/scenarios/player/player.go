@@ -242,6 +242,10 @@ func (p *Player) awaitWhole(ctx context.Context) error {
 	var missing []string
 	err := p.await(ctx, "the cluster is whole again", finallyDeadline, func(f facts.Facts) (bool, error) {
 		missing = f.Missing(!p.scenario.ByHand)
+		if !p.scenario.ByHand && f.Revision == 0 {
+			// A single node has no guard to wait for.
+			missing = append(missing, "the operator has reported no revision")
+		}
 		return len(missing) == 0, nil
 	})
 	if err != nil {
