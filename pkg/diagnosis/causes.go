@@ -141,10 +141,15 @@ func (c *cluster) causesFirst(all []Finding) []Finding {
 		var trees [][]Finding
 		for i := range all {
 			if f := all[i]; causes[&all[i]] == cause {
-				if cause != nil {
+				const usually = ", usually because of a slow disk or an overloaded host"
+				switch {
+				case cause != nil:
 					f.CausedBy, f.Remedy = cause.Code, f.remedyBelow(cause)
-				} else if f.Severity != Info && among("SlowRequests LateHeartbeats", f.Code) {
-					f.Message += ", usually because of a slow disk or an overloaded host"
+				case f.Severity != Info && among("SlowRequests LateHeartbeats", f.Code):
+					f.Message += usually
+				case f.Severity != Info && f.Code == "FrequentElections" &&
+					slices.ContainsFunc(c.tallies(c.Logs, SlowApply), func(t tally) bool { return t.recent.Count >= max(t.elections, 5) }):
+					f.Message += ", with slow requests" + usually
 				}
 				trees = append(trees, append([]Finding{f}, below(&all[i])...))
 			}

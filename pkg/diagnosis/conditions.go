@@ -115,7 +115,7 @@ var (
 	// ofController matches what library-go puts before each line that it copies to a ClusterOperator.
 	ofController = regexp.MustCompile(`(?:^|\s)([A-Z]\w*(?:Degraded|Available|Progressing|Upgradeable)):\s`)
 	// filler matches what the stock operator says before a node's reason, and of the members that are healthy.
-	filler    = regexp.MustCompile(`The master nodes not ready: | since [\d :-]+ \+0000 UTC|\{Member:[^{}]*Healthy:true[^{}]*\} ?`)
+	filler    = regexp.MustCompile(`The master nodes not ready: | since [\d :-]+ \+0000 UTC|: \[(\{Member:[^{}]*Healthy:true[^{}]*\} ?)+\]|\{Member:[^{}]*Healthy:true[^{}]*\} ?`)
 	namesNode = regexp.MustCompile(`(?:\bnodes? "|\bnode/|\b[Nn]ode:? "?)([a-z0-9][a-z0-9.-]*[a-z0-9])|, ([a-z0-9.-]+) is unhealthy|` +
 		`\b[Pp]ods?(?: "|/)(?:etcd-(?:guard-)?|installer-\d+-(?:retry-\d+-)?)([a-z0-9][a-z0-9.-]*[a-z0-9])`)
 	// namesSecret matches the certificates of a node, and notNode the addresses and CA bundles that would pass for its name.
@@ -212,12 +212,10 @@ func mentions(text string, names ...string) bool {
 
 // compare words a condition, with what the facts say to it.
 func (c *cluster) compare(k condition, f *Finding) {
-	f.Message = words(" for ", k.kind, and(k.nodes))
-	if len(k.nodes) > 2 {
-		f.Message = fmt.Sprintf("%s for %d nodes", k.kind, len(k.nodes))
-	}
-	if k.status != "True" || k.kind == "Degraded" {
-		f.Message = fmt.Sprintf("%s reports %s=%s", k.source, k.kind, k.status)
+	if k.status == "True" && k.kind != "Degraded" {
+		if f.Message = words(" for ", k.kind, and(k.nodes)); len(k.nodes) > 2 {
+			f.Message = fmt.Sprintf("%s for %d nodes", k.kind, len(k.nodes))
+		}
 	}
 	allAnswer := c.listed && len(c.voters(fails, notAsked)) == 0
 	switch gone := facts.First(k.nodes, c.removed); {
@@ -229,6 +227,10 @@ func (c *cluster) compare(k condition, f *Finding) {
 		f.Message = "the operator cannot reach etcd, although all members answer"
 		f.Remedy = "change no member. Check the pod network, NetworkPolicies and firewalls from openshift-etcd-operator to TCP port 2379 " +
 			"of the control-plane nodes, and the operator's client certificate; " + readOperatorLog
+	case allAnswer && len(c.voters()) < 3 && c.Stock && strings.Contains(k.message, "not fault tolerant"):
+		f.Message = "the operator's quorum check blocks rollouts with " + count(len(c.voters()), "voter", "voters")
+		f.Remedy = "remove no member. After a restore, finish " + c.manual("restore.md", "Disaster recovery") +
+			", which turns the quorum guard off and on again. Otherwise add a control-plane node, or find out why one has no member"
 	case c.isSuperseded(k):
 		f.Message += " is about a superseded revision"
 		f.Remedy = "change no member: every node runs a later revision. If the condition stays, " + readOperatorLog

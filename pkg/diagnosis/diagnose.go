@@ -49,6 +49,9 @@ func Diagnose(e Evidence, seen *observe.Observation) *Report {
 			if more := len(f.Evidence) - maxCitations; more > 1 {
 				f.Evidence = append(f.Evidence[:maxCitations], Citation{f.Evidence[maxCitations].File, fmt.Sprintf("and %d more", more)})
 			}
+			for i := range f.Evidence {
+				f.Evidence[i].Text = shorten(f.Evidence[i].Text, maxQuote)
+			}
 			slices.SortStableFunc(f.Evidence, func(a, b Citation) int { return cmp.Compare(a.File, b.File) })
 			r.Findings = append(r.Findings, f)
 		}
@@ -135,15 +138,7 @@ const (
 )
 
 func (c *cluster) cite(s Source, format string, args ...any) Citation {
-	return Citation{File: cmp.Or(c.Sources[s].File, string(s)), Text: cut(fmt.Sprintf(format, args...), maxQuote)}
-}
-
-func cut(text string, limit int) string {
-	runes := []rune(strings.TrimSpace(text))
-	if len(runes) > limit {
-		return string(runes[:limit]) + "..."
-	}
-	return string(runes)
+	return Citation{File: cmp.Or(c.Sources[s].File, string(s)), Text: strings.TrimSpace(fmt.Sprintf(format, args...))}
 }
 
 func quote(text string) string {

@@ -99,8 +99,8 @@ const (
 	Drain   = "drain"
 )
 
-// Remark is a Warning event or a condition of an Object, such as "Machine a", or else a line in a controller's log.
-// A condition is current, and has no time.
+// Remark is a Warning event or a condition of an Object, such as "Machine a", or a logged line: that of a
+// controller has no Object, that of an init container "Container POD/NAME". A condition is current, and has no time.
 type Remark struct {
 	File, Object, Text string
 	At                 time.Time

@@ -177,14 +177,13 @@ func exitReasons(c *cluster) []Finding {
 	var found []Finding
 	for _, e := range c.exits {
 		s := signOf(e.text)
-		f := Finding{Code: e.code(), Severity: e.severity}
-		i := slices.IndexFunc(found, func(o Finding) bool { return o.Code == f.Code && o.Severity == f.Severity })
-		if i < 0 {
-			i, found = len(found), append(found, f)
+		same := facts.Find(found, func(o Finding) bool { return o.Code == e.code() && o.Severity == e.severity })
+		if same == nil {
+			found = append(found, Finding{Code: e.code(), Severity: e.severity})
+			same = &found[len(found)-1]
 		}
-		same := &found[i]
 		same.Members = append(same.Members, e.node)
-		same.Evidence = append(same.Evidence, Citation{File: e.file, Text: e.node + " at " + stamp(e.at) + ": " + cut(e.text, maxQuote)})
+		same.Evidence = append(same.Evidence, Citation{File: e.file, Text: e.node + " at " + stamp(e.at) + ": " + e.text})
 		same.Message = "etcd on " + and(same.Members) + words(" because ", " exits", s.what) + ": " + quote(e.text)
 		same.Remedy = c.fill(cmp.Or(s.remedy, "act on that message, and see whether the next start succeeds. Keep the member's data: nothing proves it damaged"), e.node)
 		switch {
@@ -218,8 +217,7 @@ func (c *cluster) stuckContainer(pod *corev1.Pod) *corev1.ContainerStatus {
 	return cmp.Or(facts.Find(pod.Status.InitContainerStatuses, func(s corev1.ContainerStatus) bool { return s.State.Running != nil && !s.Ready }), &waiting[0])
 }
 
-func waitingContainers(c *cluster) []Finding {
-	var found []Finding
+func waitingContainers(c *cluster) (found []Finding) {
 	for _, pod := range c.etcdPods() {
 		s := c.stuckContainer(pod)
 		if s == nil || c.removed(pod.Spec.NodeName) {
@@ -235,6 +233,9 @@ func waitingContainers(c *cluster) []Finding {
 		}
 		if s.State.Running != nil {
 			f.Message, f.Remedy = what+" has not finished", c.logsOf(pod.Spec.NodeName, s.Name)
+			if said := c.remark("Container", pod.Name+"/"+s.Name, s.State.Running.StartedAt.Time); said.Text != "" {
+				f.Message, f.Evidence = f.Message+": "+quote(said.Text), append(f.Evidence, said)
+			}
 		} else if strings.Contains(waiting.Reason, "Image") {
 			f.Remedy = "check that the node can pull the image: the registry or its mirror, the pull secret and the proxy"
 		}

@@ -15,7 +15,7 @@ import (
 const maxHeadline, minQuote = 160, 60
 
 // needless matches what a reader can do without: most of a hash, the domain of a host, and what clouds, gRPC and drains add.
-var needless = regexp.MustCompile(`([0-9a-f]{6})[0-9a-f]{26,}|(-\d+)(?:\.[a-z][a-z0-9-]*){2,}|` +
+var needless = regexp.MustCompile(`([0-9a-f]{6})[0-9a-f]{26,}|(-\d+)(?:\.[a-z][a-z0-9-]*){2,}\b|` +
 	`(?i:,? (?:status code: \d+, )?request ?id: [\w-]+)|rpc error: code = \w+ desc = |\(will retry after \w+\): | ?: exit status 1\b`)
 
 // clusterPrefix matches what the names of a cluster's Machines, and often of its nodes, begin with.

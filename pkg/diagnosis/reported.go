@@ -41,7 +41,7 @@ func alerts(c *cluster) []Finding {
 	for i, a := range sorted {
 		if i == 0 || a.Name != sorted[i-1].Name || a.Severity != sorted[i-1].Severity {
 			found = append(found, Finding{
-				Code: "AlertFiring", Subject: a.Name, Severity: Info, Remedy: words(": ", "follow the alert's runbook", cut(a.Runbook, maxQuote)),
+				Code: "AlertFiring", Subject: a.Name, Severity: Info, Remedy: words(": ", "follow the alert's runbook", shorten(a.Runbook, maxQuote)),
 			})
 		}
 		f := &found[len(found)-1]

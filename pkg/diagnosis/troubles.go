@@ -28,7 +28,7 @@ type trouble struct {
 
 func (t trouble) cite() Citation {
 	return Citation{File: t.log.File, Text: fmt.Sprintf("%s: %s from %s to %s: %s", words(" about ", t.log.Member, t.peer),
-		count(t.Count, "line", "lines"), stamp(t.First), stamp(t.Last), cut(t.newest.Text, maxQuote))}
+		count(t.Count, "line", "lines"), stamp(t.First), stamp(t.Last), t.newest.Text)}
 }
 
 // end is the time up to which a log's silence means that nothing happened.

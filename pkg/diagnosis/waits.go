@@ -340,8 +340,8 @@ func (c *cluster) followOperator(change, node string) *Wait {
 		return endsAt("the operator", "see the operator's own advice, in full with `oc etcd explain --details`", Citation{"ConfigMap etcd-explanation", said})
 	case change == Drain:
 		return nil
-	case c.fails(node) && c.followHost(node) != nil:
-		// The conditions about a member that is down only repeat that it is.
+	case (c.fails(node) || c.notReady(node) != nil) && c.followHost(node) != nil:
+		// The conditions about a member or a Node that is down only repeat that it is.
 		return c.followHost(node)
 	}
 	for i, f := range c.findings {

@@ -12,6 +12,15 @@ import (
 // screenLines bounds the default text.
 const screenLines = 40
 
+// repeats reports whether a finding says no more than MemberDown does, and no chain ends at it.
+func repeats(r *diagnosis.Report, f diagnosis.Finding) bool {
+	echo := f.Code == "NodeNotReady" || strings.HasSuffix(f.Code, "Condition") && f.CausedBy == diagnosis.MemberDown
+	return echo && !slices.ContainsFunc(r.Waits, func(w diagnosis.Wait) bool { return slices.Contains(w.Chain, f.Message) }) &&
+		slices.ContainsFunc(r.Findings, func(o diagnosis.Finding) bool {
+			return o.Code == diagnosis.MemberDown && slices.Equal(o.Members, f.Members)
+		})
+}
+
 // Screen returns what matters most of the document, in at most 40 lines. It says nothing of a takeover.
 func (e *Explanation) Screen() string {
 	r := cmp.Or(e.Diagnosis, &diagnosis.Report{})
@@ -31,9 +40,11 @@ func (e *Explanation) Screen() string {
 		add(0).say("STOPPED  ", why)
 	}
 	inOrder(r, func(i int, w diagnosis.Wait) { add(2 + 4*min(i, 1)).wait(w) }, func(i int, f diagnosis.Finding) {
-		if f.Evidence = nil; f.Severity != diagnosis.Info {
+		switch f.Evidence = nil; {
+		case repeats(r, f):
+		case f.Severity != diagnosis.Info:
 			add(1 + 4*min(i, 1)).finding(f)
-		} else {
+		default:
 			add(8).say(severityLabels[f.Severity], f.Message)
 		}
 	})

@@ -77,7 +77,7 @@ func TestTheRestOfAGatherIsReadOrListed(t *testing.T) {
 		{"etcd_info/metrics.openmetrics", histogram, "slow disk syncs on node-b: the 99th percentile is up to 486.8ms"},
 		{"etcd_info/metrics.openmetrics", "# EOF\n", "metrics (without a histogram"},
 		{"etcd_info/etcd-node-a/interface_stats.txt", "", "interface_stats.txt (found, but not read)"},
-		{"namespaces/openshift-etcd/pods/etcd-node-a/setup/setup/logs/current.log", "", "logs of other containers in openshift-etcd (found"},
+		{"namespaces/openshift-etcd/pods/etcd-node-a/etcd-metrics/etcd-metrics/logs/current.log", "", "logs of other containers in openshift-etcd (found"},
 		{alarmFile, "{}", "Not looked at: certificates, alerts"},
 		{"monitoring/alerts.json", alert(`"alertname":"NodeRAIDDegraded","instance":"192.0.2.11:9100"`), "NodeRAIDDegraded is firing for node-b"},
 		{"monitoring/alerts.json", alert(`"alertname":"NodeRAIDDegraded","instance":"worker"`), ""},

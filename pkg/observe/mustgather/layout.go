@@ -180,7 +180,9 @@ func locate(name string) location {
 	}
 	if base, below, ok := splitBase(name); ok {
 		at := location{base: base, name: below, part: partOf(places, below), member: memberIn(below)}
-		if at.part == "" && (strings.HasPrefix(below, "etcd_info/") || unreadName(below) != "") {
+		if at.part == "" && containerLog.MatchString(below) && !ofSidecar.MatchString(below) {
+			at.part = controllerLogs
+		} else if at.part == "" && (strings.HasPrefix(below, "etcd_info/") || unreadName(below) != "") {
 			at.part = notRead
 		}
 		return at

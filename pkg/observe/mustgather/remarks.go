@@ -26,8 +26,10 @@ const maxLines, maxLineBytes = 5000, 4096
 const drainRequeued = "DrainRequeued"
 
 var (
-	klogHead  = regexp.MustCompile(`([IWEF])\d{4} [\d:.]+ +\d+ \S+\] `)
-	complaint = regexp.MustCompile(`(?i)error|fail|cannot|unable|not authorized:|attached|\b0 \w+ available`)
+	klogHead = regexp.MustCompile(`([IWEF])\d{4} [\d:.]+ +\d+ \S+\] `)
+	// containerLog matches the current log of a container in a pod of etcd.
+	containerLog = regexp.MustCompile(`^namespaces/openshift-etcd/pods/(etcd-[^/]+/[^/]+)/[^/]+/logs/current\.log$`)
+	complaint    = regexp.MustCompile(`(?i)error|fail|cannot|unable|not authorized:|attached|\b0 \w+ available`)
 )
 
 // lastLines returns the last of the lines that contain a text.
@@ -58,9 +60,13 @@ func complaintIn(line string) string {
 	return ""
 }
 
-// readRemarks keeps the last complaints in the log of a controller, the newest first.
+// readRemarks keeps the last complaints in the log of a controller or an init container, the newest first.
 func (g *candidate) readRemarks(name string, in io.Reader) error {
 	lines, err := lastLines(in, "")
+	object := ""
+	if match := containerLog.FindStringSubmatch(name); match != nil {
+		object = "Container " + match[1]
+	}
 	for _, line := range slices.Backward(lines) {
 		// Without --timestamps, the time stays unknown.
 		stamp, rest, _ := strings.Cut(line, " ")
@@ -69,7 +75,7 @@ func (g *candidate) readRemarks(name string, in io.Reader) error {
 			rest = line
 		}
 		if text := complaintIn(rest); text != "" {
-			g.remarks = append(g.remarks, diagnosis.Remark{File: name, Text: text, At: at})
+			g.remarks = append(g.remarks, diagnosis.Remark{File: name, Object: object, Text: text, At: at})
 		}
 	}
 	return err
