@@ -30,10 +30,11 @@ await() {
 # The kubelet ignores a name with a dot.
 start() { cat >"$manifests/.$1" && mv "$manifests/.$1" "$manifests/$1"; }
 
-# A dry run, or an attempt that fails, leaves no key of the cluster on this host.
+# A dry run, or an attempt that fails, leaves no key of the cluster on this host. etcd's pod can outlive it
+# into the next attempt, so the directories that the pod has mounted are only emptied.
 clean_up() {
 	rm -rf "$manifests/etcd-rebuild-pod.yaml" "$work"
-	has_data || rm -rf "$manifests/etcd-pod.yaml" "$resources"/{kube-*,etcd-certs,etcd-pod-*,etcd-offsite} /var/lib/etcd/revision.json
+	has_data || rm -rf "$manifests/etcd-pod.yaml" "$resources"/{kube-*,{etcd-certs,etcd-pod-*}/{*,.[!.]*},etcd-offsite} /var/lib/etcd/revision.json
 	rm -f "$unpacked"
 }
 
@@ -47,7 +48,7 @@ if [[ $began != "$snapshot" ]] && has_data || { [[ -z $began ]] && any "$manifes
 	{ ! has_data && any "$manifests/kube-apiserver-pod.yaml"; }; then
 	fail "nothing was changed: this host already belongs to a cluster; use cluster-restore.sh here, or take a new host"
 fi
-if ! has_data && [[ ! -e $unpacked ]] && any "$resources"/{kube-apiserver,etcd}-pod-*; then
+if ! has_data && [[ ! -e $unpacked ]] && any "$resources"/{kube-apiserver-pod-*,etcd-pod-*/*}; then
 	fail "nothing was changed: $resources has a cluster's files, and perhaps its last encryption keys; use cluster-restore.sh here, or move kube-* and etcd-pod-* away from there"
 fi
 address=$(tr -d '[:space:]' <"$here/address")
@@ -68,6 +69,8 @@ if ! has_data; then
 	echo "$snapshot" >"$marker"
 	: >"$unpacked"
 	tar -C /etc/kubernetes -xzf "${archives[0]}"
+	# An earlier attempt may have had another revision.
+	find "$resources" -maxdepth 1 -name 'etcd-pod-*' -empty -delete
 	# A kubelet does not run a pod again that has ended.
 	sed "s/ATTEMPT/$(date +%s)/" "$work/pod.yaml" | start etcd-rebuild-pod.yaml
 	await "pull the operator's image" "$work"/{installed,failed}
