@@ -144,7 +144,7 @@ func (j *judge) recorded() {
 		return
 	}
 	gaps := slices.DeleteFunc(j.Gaps(j.Facts[0].At, j.End.At-j.afterLastSample(), longestGap), j.dark)
-	gaps = slices.DeleteFunc(gaps, j.withoutQuorum)
+	gaps = slices.DeleteFunc(slices.DeleteFunc(gaps, j.withoutQuorum), j.onlyMasterRestarts)
 	if i := slices.IndexFunc(gaps, j.fillsCaches); i >= 0 {
 		j.assume("that objects did nothing wrong while the API server filled its caches after the restore, from " + seconds(gaps[i].From) + " on")
 		gaps = slices.DeleteFunc(gaps, j.fillsCaches)
@@ -208,6 +208,18 @@ func (j *judge) withoutQuorum(gap history.Gap) bool {
 		}
 	}
 	return gap.Of == "objects" && !j.Start.PrivateEtcd && 2*len(down) > j.Start.ControlPlanes
+}
+
+// onlyMasterRestarts: after a rebuild there is one API server, and no object can change while it takes a new revision.
+func (j *judge) onlyMasterRestarts(gap history.Gap) bool {
+	before := j.samplesWithin(0, gap.From+sampleTime)
+	if gap.Of != "objects" || gap.Length() >= restartTime || len(before) == 0 {
+		return false
+	}
+	masters := slices.DeleteFunc(slices.Clone(before[len(before)-1].Nodes), func(n facts.Node) bool {
+		return !n.ControlPlane || strings.HasPrefix(n.Name, "arbiter-")
+	})
+	return len(masters) == 1
 }
 
 // afterLastSample is the time at the end in which the recording was closed.

@@ -86,7 +86,15 @@ steps:
         --overrides='{"spec":{"nodeName":"worker-0","terminationGracePeriodSeconds":1}}' --command -- sleep 7651
       pgrep -fx 'sleep 7651'
     within: 3m
-- wait: {until: 'revision > 100 and member("arbiter-0").healthy', within: 5m}
+# Two voters make no revision. The pod of the dry run may still run, and must have its files.
+- wait: {until: 'healthyVoters == 2 and member("arbiter-0").voter', within: 5m}
+- run:
+    command:
+    - bash
+    - -ec
+    - |
+      helpers=$$(pgrep -f '[e]tcd-member metrics')
+      for pid in $$helpers; do ls /proc/$$pid/root/etc/kubernetes/static-pod-{resources,certs}/configmaps; done
 - destroy: {host: master-3}
 - destroy: {host: arbiter-0}
 - create: {host: master-4}
