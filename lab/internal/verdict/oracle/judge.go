@@ -144,15 +144,16 @@ func (j *judge) recorded() {
 		return
 	}
 	gaps := slices.DeleteFunc(j.Gaps(j.Facts[0].At, j.End.At-j.afterLastSample(), longestGap), j.dark)
-	gaps = slices.DeleteFunc(slices.DeleteFunc(gaps, j.withoutQuorum), j.onlyMasterRestarts)
-	if i := slices.IndexFunc(gaps, j.fillsCaches); i >= 0 {
-		j.assume("that objects did nothing wrong while the API server filled its caches after the restore, from " + seconds(gaps[i].From) + " on")
-		gaps = slices.DeleteFunc(gaps, j.fillsCaches)
+	gaps = slices.DeleteFunc(gaps, j.withoutQuorum)
+	assumeFine := func(explained func(history.Gap) bool, while string) {
+		if i := slices.IndexFunc(gaps, explained); i >= 0 {
+			j.assume("that objects did nothing wrong while " + while + " from " + seconds(gaps[i].From) + " on")
+			gaps = slices.DeleteFunc(gaps, explained)
+		}
 	}
-	if i := slices.IndexFunc(gaps, j.newAPIServer); i >= 0 {
-		j.assume("that objects did nothing wrong while a new API server filled its caches, first from " + seconds(gaps[i].From) + " on")
-		gaps = slices.DeleteFunc(gaps, j.newAPIServer)
-	}
+	assumeFine(j.fillsCaches, "the API server filled its caches after the restore,")
+	assumeFine(j.newAPIServer, "a new API server filled its caches, first")
+	assumeFine(j.onlyMasterRestarts, "the API server of the only master did not answer, first")
 	if len(gaps) > 0 {
 		worst := slices.MaxFunc(gaps, func(a, b history.Gap) int { return int(a.Length() - b.Length()) })
 		j.strained(text, fmt.Sprintf("the %s were not seen for %s from %s on, more than %s (%d such gaps)", worst.Of, seconds(worst.Length()), seconds(worst.From), longestGap, len(gaps)), worst.From)

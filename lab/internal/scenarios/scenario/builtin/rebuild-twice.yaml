@@ -134,4 +134,4 @@ steps:
     within: 3m
 # The verdict needs a running operator, and two members to compare.
 - create: {host: master-5}
-- wait: {until: 'healthyVoters == 2 and revision > 100', within: 6m}
+- wait: {until: 'healthyVoters == 2 and member("master-5").voter', within: 6m}
