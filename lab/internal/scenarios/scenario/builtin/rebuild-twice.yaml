@@ -133,5 +133,5 @@ steps:
       test $$(pgrep -cfx 'sleep 7651') = 0
     within: 3m
 # The verdict needs a running operator, and two members to compare.
-- create: {host: master-5}
+- create: {machine: master-5, like: master-0}
 - wait: {until: 'healthyVoters == 2 and member("master-5").voter', within: 6m}
