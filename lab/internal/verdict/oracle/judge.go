@@ -145,15 +145,14 @@ func (j *judge) recorded() {
 	}
 	gaps := slices.DeleteFunc(j.Gaps(j.Facts[0].At, j.End.At-j.afterLastSample(), longestGap), j.dark)
 	gaps = slices.DeleteFunc(gaps, j.withoutQuorum)
-	assumeFine := func(explained func(history.Gap) bool, while string) {
-		if i := slices.IndexFunc(gaps, explained); i >= 0 {
-			j.assume("that objects did nothing wrong while " + while + " from " + seconds(gaps[i].From) + " on")
-			gaps = slices.DeleteFunc(gaps, explained)
-		}
+	if i := slices.IndexFunc(gaps, j.fillsCaches); i >= 0 {
+		j.assume("that objects did nothing wrong while the API server filled its caches after the restore, from " + seconds(gaps[i].From) + " on")
+		gaps = slices.DeleteFunc(gaps, j.fillsCaches)
 	}
-	assumeFine(j.fillsCaches, "the API server filled its caches after the restore,")
-	assumeFine(j.newAPIServer, "a new API server filled its caches, first")
-	assumeFine(j.onlyMasterRestarts, "the API server of the only master did not answer, first")
+	if i := slices.IndexFunc(gaps, j.newAPIServer); i >= 0 {
+		j.assume("that objects did nothing wrong while a new API server filled its caches, first from " + seconds(gaps[i].From) + " on")
+		gaps = slices.DeleteFunc(gaps, j.newAPIServer)
+	}
 	if len(gaps) > 0 {
 		worst := slices.MaxFunc(gaps, func(a, b history.Gap) int { return int(a.Length() - b.Length()) })
 		j.strained(text, fmt.Sprintf("the %s were not seen for %s from %s on, more than %s (%d such gaps)", worst.Of, seconds(worst.Length()), seconds(worst.From), longestGap, len(gaps)), worst.From)
@@ -209,18 +208,6 @@ func (j *judge) withoutQuorum(gap history.Gap) bool {
 		}
 	}
 	return gap.Of == "objects" && !j.Start.PrivateEtcd && 2*len(down) > j.Start.ControlPlanes
-}
-
-// onlyMasterRestarts: after a rebuild there is one API server, and no object can change while it takes a new revision.
-func (j *judge) onlyMasterRestarts(gap history.Gap) bool {
-	before := j.samplesWithin(0, gap.From+sampleTime)
-	if gap.Of != "objects" || gap.Length() >= restartTime || len(before) == 0 {
-		return false
-	}
-	masters := slices.DeleteFunc(slices.Clone(before[len(before)-1].Nodes), func(n facts.Node) bool {
-		return !n.ControlPlane || strings.HasPrefix(n.Name, "arbiter-")
-	})
-	return len(masters) == 1
 }
 
 // afterLastSample is the time at the end in which the recording was closed.

@@ -391,10 +391,6 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		"three seconds in which the API server did not answer": {nil, func(w *world) {
 			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
 		}, recorded, NotProven, "the objects were not seen"},
-		"three seconds in which the API server of the only master did not answer": {nil, func(w *world) {
-			w.change(10*second, 14*second, func(f *facts.Facts) { f.Nodes = f.Nodes[:1] })
-			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
-		}, recorded, Holds, "samples in"},
 		"three seconds without an answer before the API server was replaced": {nil, func(w *world) {
 			w.change(0, w.End.At, func(f *facts.Facts) { f.Connections = 1 })
 			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
