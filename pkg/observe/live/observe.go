@@ -35,12 +35,16 @@ func (o *Observer) Observe(ctx context.Context) observe.Observation {
 	l := observation{Observer: o, began: o.Clock.Now(), configs: *o.configs.Load()}
 	// The caches are read after etcd, which may take seconds, so that they are the newer part.
 	hosts := o.askHosts(ctx)
+	if o.neededAPIServerPods {
+		l.askAPIServerPods(ctx)
+	}
 	l.readEtcd(ctx)
 	l.Etcd.Hosts = hosts()
 	l.readVotes(ctx)
 	l.readCaches()
 	l.readBeyondCaches(ctx)
 	o.configs.Store(new(l.configs))
+	o.neededAPIServerPods = l.Objects.APIServerPods != nil
 	seen, problems := observe.Snapshot(l.pass(), o.Memory)
 	l.Snapshot = seen
 	o.receiving = facts.First(seen.Members, func(m facts.Member) bool { return m.Learner && m.Transfer.Receiving() }).ID

@@ -55,6 +55,8 @@ type Observer struct {
 	lastLinks     atomic.Pointer[lastLinks]
 	// receiving is the learner that was receiving a snapshot in the last observation; 0 for none.
 	receiving facts.MemberID
+	// neededAPIServerPods is of the last observation. The next one then lists those pods while it reads etcd.
+	neededAPIServerPods bool
 	// configs are the ConfigMaps config-<revision> that API servers run; they never change.
 	configs  atomic.Pointer[map[string]*corev1.ConfigMap]
 	onChange func()

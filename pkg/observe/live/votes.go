@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"k8s.io/klog/v2"
 
@@ -15,6 +16,9 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
+
+// newVoterHeadStart is how long only a new voter's host is asked. Its WAL is short, and the others would read hundreds of MB.
+const newVoterHeadStart = time.Second
 
 // AskVotes returns Raft's configuration on the host with an address. The error is serve.ErrNotFound for a host of an
 // older release.
@@ -72,7 +76,16 @@ func (l *observation) askVotes(ctx context.Context, votes map[facts.MemberID]fac
 		}
 		if member := host.Status.DataOf(l.Etcd.ClusterID); member != 0 {
 			asked++
+			waits := votes[member] != facts.Unknown
 			go func() {
+				if waits {
+					select {
+					case <-time.After(newVoterHeadStart):
+					case <-ctx.Done():
+						answers <- answer{from: member, err: ctx.Err()}
+						return
+					}
+				}
 				votes, err := l.AskVotes(ctx, node.PeerAddress.String())
 				answers <- answer{votes, member, err}
 			}()

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -29,6 +30,8 @@ func TestHostsSayWhichListedVoterHasAVote(t *testing.T) {
 		hosts                   [3]answer
 		falseVoter, unconfirmed bool
 		askedAgain              bool
+		// third is what master-2's own host says in a third pass.
+		third *answer
 	}{
 		"a voter":                          {hosts: [3]answer{voter, voter, voter}},
 		"a learner":                        {hosts: [3]answer{learner, learner, learner}, falseVoter: true},
@@ -36,9 +39,12 @@ func TestHostsSayWhichListedVoterHasAVote(t *testing.T) {
 		"a promotion that 3.6.5 rejected":  {hosts: [3]answer{{wal.PromotedAfterUpdate, current, nil}, fails, fails}, falseVoter: true},
 		"two hosts lack the promotion":     {hosts: [3]answer{behind, behind, voter}},
 		"all hosts may lack the promotion": {hosts: [3]answer{behind, behind, behind}, unconfirmed: true, askedAgain: true},
-		"no host can tell":                 {hosts: [3]answer{fails, fails, fails}, unconfirmed: true, askedAgain: true},
-		"a word of a later release":        {hosts: [3]answer{{"witness", current, nil}, fails, fails}, unconfirmed: true, askedAgain: true},
-		"hosts of an older release":        {hosts: [3]answer{old, old, fails}, askedAgain: true},
+		"only the new voter's host reads its WAL": {
+			hosts: [3]answer{behind, behind, behind}, unconfirmed: true, askedAgain: true, third: &voter,
+		},
+		"no host can tell":          {hosts: [3]answer{fails, fails, fails}, unconfirmed: true, askedAgain: true},
+		"a word of a later release": {hosts: [3]answer{{"witness", current, nil}, fails, fails}, unconfirmed: true, askedAgain: true},
+		"hosts of an older release": {hosts: [3]answer{old, old, fails}, askedAgain: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(t *testing.T, w *world) {
@@ -55,19 +61,19 @@ func TestHostsSayWhichListedVoterHasAVote(t *testing.T) {
 					status.DataCluster, status.DataMember = fmt.Sprintf("%x", list.ClusterID), idOf(numberAt(address))
 					return status, nil
 				}
-				var asked atomic.Bool
+				var asked atomic.Int32
 				w.observer.AskVotes = func(_ context.Context, address string) (serve.Votes, error) {
-					asked.Store(true)
+					asked.Add(1)
 					a := test.hosts[numberAt(address)]
 					return serve.Votes{Index: a.index, Members: map[string]wal.Vote{idOf(0): wal.Voter, idOf(1): wal.Voter, idOf(2): a.vote}}, a.err
 				}
 				w.start()
 				w.observe()
 				w.pass(1)
-				asked.Store(false)
+				asked.Store(0)
 				seen := w.observe()
-				if asked.Load() != test.askedAgain {
-					t.Errorf("the second pass asked the hosts: %t", asked.Load())
+				if (asked.Load() > 0) != test.askedAgain {
+					t.Errorf("the second pass asked %d hosts", asked.Load())
 				}
 				again := w.observer.Reread(t.Context(), seen.Etcd, &seen.Snapshot)
 				for _, s := range []*facts.Snapshot{&seen.Snapshot, &again.Snapshot} {
@@ -77,6 +83,15 @@ func TestHostsSayWhichListedVoterHasAVote(t *testing.T) {
 					}
 					if etcdclient.JudgedFrom(s) != list.Judged() {
 						t.Error("no change could be sent: the Snapshot does not have the digest of the member list")
+					}
+				}
+				if test.third != nil {
+					test.hosts[2] = *test.third
+					asked.Store(0)
+					seen = w.observe()
+					w.pass(5 * time.Second)
+					if m := facts.NewView(&seen.Snapshot).SortedMembers[2]; m.VoteUnconfirmed || asked.Load() != 1 {
+						t.Errorf("asked %d hosts, and got %+v", asked.Load(), *m.Member)
 					}
 				}
 			})
