@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"path/filepath"
+	"sync"
 
 	"github.com/openshift/cluster-etcd-operator/internal/database"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -90,6 +91,15 @@ func (c Config) inspect(ctx context.Context, client *etcdclient.Client, s Situat
 	if errors.Is(err, fs.ErrNotExist) {
 		err = nil
 	}
+	// The voter is away meanwhile, so the database is checked while the WAL is read. etcd needs the check's lock.
+	checking, stop := context.WithCancel(ctx)
+	check := sync.OnceValues(func() (database.State, error) { return database.Check(checking, path) })
+	var running sync.WaitGroup
+	defer running.Wait()
+	defer stop()
+	if spare {
+		running.Go(func() { _, _ = check() })
+	}
 	log, unread := wal.Read(c.DataDirectory)
 	// etcd applies what others have committed before it saves that to its own WAL, so a crash can leave the database of
 	// a healthy member ahead. Only a member that is alone commits nothing that it has not saved.
@@ -115,7 +125,7 @@ func (c Config) inspect(ctx context.Context, client *etcdclient.Client, s Situat
 	}
 	var state database.State
 	if err == nil {
-		state, err = database.Check(ctx, path)
+		state, err = check()
 	}
 	if errors.Is(err, database.ErrDamaged) || errors.Is(err, wal.ErrDamaged) {
 		return Checks{}, fmt.Errorf("%w: %w", errDamaged, err)
