@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -44,6 +45,8 @@ type Config struct {
 type Client struct {
 	pool  pool
 	slots chan struct{}
+
+	lastPromoted atomic.Uint64
 }
 
 // New returns a Client. It opens no connection yet.

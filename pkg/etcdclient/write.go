@@ -42,8 +42,15 @@ func (c *Client) AddLearner(ctx context.Context, change Change, peerURLs []strin
 // ErrMemberNotFound.
 func (c *Client) Promote(ctx context.Context, change Change, learner facts.MemberID) error {
 	what := "promote member " + learner.String()
-	return c.change(ctx, what, change, learner, func(ctx context.Context, conn Conn) error { return conn.Promote(ctx, learner) })
+	err := c.change(ctx, what, change, learner, func(ctx context.Context, conn Conn) error { return conn.Promote(ctx, learner) })
+	if err == nil {
+		c.lastPromoted.Store(uint64(learner))
+	}
+	return err
 }
+
+// LastPromoted returns the last member whose promotion etcd has confirmed to this Client; 0 for none.
+func (c *Client) LastPromoted() facts.MemberID { return facts.MemberID(c.lastPromoted.Load()) }
 
 // Remove removes a voter or learner. Errors, besides those of all changes: ErrQuorumAtRisk, ErrMemberNotFound.
 func (c *Client) Remove(ctx context.Context, change Change, member facts.MemberID) error {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"k8s.io/klog/v2"
 
@@ -16,9 +15,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
-
-// newVoterHeadStart is how long only a new voter's host is asked. Its WAL is short, and the others would read hundreds of MB.
-const newVoterHeadStart = time.Second
 
 // AskVotes returns Raft's configuration on the host with an address. The error is serve.ErrNotFound for a host of an
 // older release.
@@ -36,14 +32,19 @@ func AskVotesWith(files etcdclient.TLSFiles) AskVotes {
 }
 
 // readVotes finds out which of the listed voters Raft counts (rule R17.13). Neither answer can change later, so hosts
-// are asked only when the operator has started, and when the list has a new voter.
+// are asked only when the operator has started, and when the list has a new voter that it did not promote.
 func (l *observation) readVotes(ctx context.Context) {
 	if l.AskVotes == nil || !l.Etcd.MemberList.Holds() {
 		return
 	}
 	votes := map[facts.MemberID]facts.Fact{}
 	for _, m := range l.Etcd.Members {
-		if !m.Learner {
+		switch {
+		case m.Learner:
+		case m.ID == l.Config.Etcd.LastPromoted():
+			// etcd confirms only a promotion that Raft has applied. Each host would read hundreds of MB to say the same.
+			votes[m.ID] = facts.True
+		default:
 			votes[m.ID] = l.votes[m.ID]
 		}
 	}
@@ -76,16 +77,7 @@ func (l *observation) askVotes(ctx context.Context, votes map[facts.MemberID]fac
 		}
 		if member := host.Status.DataOf(l.Etcd.ClusterID); member != 0 {
 			asked++
-			waits := votes[member] != facts.Unknown
 			go func() {
-				if waits {
-					select {
-					case <-time.After(newVoterHeadStart):
-					case <-ctx.Done():
-						answers <- answer{from: member, err: ctx.Err()}
-						return
-					}
-				}
 				votes, err := l.AskVotes(ctx, node.PeerAddress.String())
 				answers <- answer{votes, member, err}
 			}()

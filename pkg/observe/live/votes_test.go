@@ -8,7 +8,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
@@ -30,8 +29,6 @@ func TestHostsSayWhichListedVoterHasAVote(t *testing.T) {
 		hosts                   [3]answer
 		falseVoter, unconfirmed bool
 		askedAgain              bool
-		// third is what master-2's own host says in a third pass.
-		third *answer
 	}{
 		"a voter":                          {hosts: [3]answer{voter, voter, voter}},
 		"a learner":                        {hosts: [3]answer{learner, learner, learner}, falseVoter: true},
@@ -39,12 +36,9 @@ func TestHostsSayWhichListedVoterHasAVote(t *testing.T) {
 		"a promotion that 3.6.5 rejected":  {hosts: [3]answer{{wal.PromotedAfterUpdate, current, nil}, fails, fails}, falseVoter: true},
 		"two hosts lack the promotion":     {hosts: [3]answer{behind, behind, voter}},
 		"all hosts may lack the promotion": {hosts: [3]answer{behind, behind, behind}, unconfirmed: true, askedAgain: true},
-		"only the new voter's host reads its WAL": {
-			hosts: [3]answer{behind, behind, behind}, unconfirmed: true, askedAgain: true, third: &voter,
-		},
-		"no host can tell":          {hosts: [3]answer{fails, fails, fails}, unconfirmed: true, askedAgain: true},
-		"a word of a later release": {hosts: [3]answer{{"witness", current, nil}, fails, fails}, unconfirmed: true, askedAgain: true},
-		"hosts of an older release": {hosts: [3]answer{old, old, fails}, askedAgain: true},
+		"no host can tell":                 {hosts: [3]answer{fails, fails, fails}, unconfirmed: true, askedAgain: true},
+		"a word of a later release":        {hosts: [3]answer{{"witness", current, nil}, fails, fails}, unconfirmed: true, askedAgain: true},
+		"hosts of an older release":        {hosts: [3]answer{old, old, fails}, askedAgain: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(t *testing.T, w *world) {
@@ -61,19 +55,19 @@ func TestHostsSayWhichListedVoterHasAVote(t *testing.T) {
 					status.DataCluster, status.DataMember = fmt.Sprintf("%x", list.ClusterID), idOf(numberAt(address))
 					return status, nil
 				}
-				var asked atomic.Int32
+				var asked atomic.Bool
 				w.observer.AskVotes = func(_ context.Context, address string) (serve.Votes, error) {
-					asked.Add(1)
+					asked.Store(true)
 					a := test.hosts[numberAt(address)]
 					return serve.Votes{Index: a.index, Members: map[string]wal.Vote{idOf(0): wal.Voter, idOf(1): wal.Voter, idOf(2): a.vote}}, a.err
 				}
 				w.start()
 				w.observe()
 				w.pass(1)
-				asked.Store(0)
+				asked.Store(false)
 				seen := w.observe()
-				if (asked.Load() > 0) != test.askedAgain {
-					t.Errorf("the second pass asked %d hosts", asked.Load())
+				if asked.Load() != test.askedAgain {
+					t.Errorf("the second pass asked the hosts: %t", asked.Load())
 				}
 				again := w.observer.Reread(t.Context(), seen.Etcd, &seen.Snapshot)
 				for _, s := range []*facts.Snapshot{&seen.Snapshot, &again.Snapshot} {
@@ -85,16 +79,29 @@ func TestHostsSayWhichListedVoterHasAVote(t *testing.T) {
 						t.Error("no change could be sent: the Snapshot does not have the digest of the member list")
 					}
 				}
-				if test.third != nil {
-					test.hosts[2] = *test.third
-					asked.Store(0)
-					seen = w.observe()
-					w.pass(5 * time.Second)
-					if m := facts.NewView(&seen.Snapshot).SortedMembers[2]; m.VoteUnconfirmed || asked.Load() != 1 {
-						t.Errorf("asked %d hosts, and got %+v", asked.Load(), *m.Member)
-					}
-				}
 			})
 		})
 	}
+}
+
+// R17.13
+func TestNoHostReadsItsWALForAConfirmedPromotion(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.observer.AskHost = func(context.Context, string) (facts.HostStatus, error) { return facts.NewHostStatus("", ""), nil }
+		w.observer.AskVotes = func(context.Context, string) (serve.Votes, error) { return serve.Votes{}, errors.New("too slow") }
+		w.start()
+		id, err := w.observer.Etcd.AddLearner(t.Context(), change(w, w.observe().Snapshot), []string{w.etcd.Place(t)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.etcd.Start(t, id)
+		if err := w.observer.Etcd.Promote(t.Context(), change(w, w.observe().Snapshot), id); err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range w.observe().Snapshot.Members {
+			if m.VoteUnconfirmed == (m.ID == id) {
+				t.Errorf("%s is promoted, and got %+v", id, m)
+			}
+		}
+	})
 }
