@@ -19,6 +19,14 @@ func IsFragmented(size, used int64) bool {
 // the member's clients (rule R18.6).
 const LargeDatabaseBytes = 128 << 20
 
+// LargestDatabase returns the size of the largest database that a member reports.
+func (s *Snapshot) LargestDatabase() (bytes int64) {
+	for i := range s.Members {
+		bytes = max(bytes, s.Members[i].DatabaseBytes)
+	}
+	return bytes
+}
+
 // SlowReadTime is how long a slow disk takes for a database.
 func SlowReadTime(bytes int64) time.Duration {
 	const bytesPerSecond = 10 << 20

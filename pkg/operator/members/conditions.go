@@ -109,8 +109,16 @@ const startLimit = time.Minute
 
 // isStarting: the member is expected not to answer yet, and nothing says that it will not (rule R9.3).
 func isStarting(view *facts.View, m *facts.HostedMember) bool {
-	if !m.Started || m.Health != facts.Unhealthy || m.Corrupt.Holds() || m.UnhealthyFor >= startLimit || m.Node == nil ||
-		m.Node.Lost() || membership.Cause(view, m.Node).Reason != "" {
+	if !m.Started || m.Health != facts.Unhealthy || m.Corrupt.Holds() || m.Node == nil || m.Node.Lost() ||
+		membership.Cause(view, m.Node).Reason != "" {
+		return false
+	}
+	limit := startLimit
+	if m.Node.Etcd.ContainerRunning.Holds() {
+		// It checks and opens its database.
+		limit += facts.SlowReadTime(view.LargestDatabase())
+	}
+	if m.UnhealthyFor >= limit && membership.TransferProgress(view, m).Reason == "" {
 		return false
 	}
 	return m.Learner || slices.ContainsFunc(view.NodeStatuses, func(s facts.NodeStatus) bool {
