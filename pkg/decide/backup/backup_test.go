@@ -289,6 +289,7 @@ func TestAnswersToARequest(t *testing.T) {
 		"the pod has not started in time":    {Request{Pod: PodStarts, Age: Starts + 1}, Fail, reason.RequestFailed},
 		"the pod still cannot start":         {Request{Pod: PodStarts, Age: blockedTimeout + 1, Said: "no volume"}, Fail, reason.RequestFailed},
 		"the pod runs, and others wait":      {Request{Pod: PodRuns, Age: Starts + Takes, Before: "self", Said: "copying"}, Wait, reason.RequestUnderWay},
+		"the pod copies 8 GB":                {Request{Pod: PodRuns, Age: time.Hour, Database: 8 << 30}, Wait, reason.RequestUnderWay},
 		"the pod has not ended in time":      {Request{Pod: PodRuns, Age: Starts + Takes + 1}, Fail, reason.RequestFailed},
 		"its old pod was deleted":            {Request{Node: "a", Age: 24 * time.Hour}, Make, reason.RequestUnderWay},
 		"it has failed":                      {Request{Pod: PodFailed, Said: "the disk is full"}, Fail, reason.RequestFailed},

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// Starts is how long the pod for a requested backup may take to start, and Takes how long the backup may take.
+	// Starts is how long the pod for a requested backup may take to start, and Takes how long that of a small database may take.
 	Starts = 5 * time.Minute
 	Takes  = 30 * time.Minute
 	// blockedTimeout replaces Starts if the scheduler or the kubelet says why the pod cannot start, such as a missing volume. It
@@ -43,6 +43,8 @@ type Request struct {
 	Node facts.NodeName
 	// Unknown are the fields of its spec that this operator does not implement.
 	Unknown []string
+	// Database is the size of the database.
+	Database int64
 }
 
 // Step is what is done about a Request.
@@ -64,6 +66,8 @@ func Answer(r Request) (Step, reason.Finding) {
 	failed := func(why string) (Step, reason.Finding) {
 		return Fail, reason.Finding{Reason: reason.RequestFailed, Other: why}
 	}
+	// The database is copied, synced and read back.
+	takes := Takes + 3*facts.SlowReadTime(r.Database).Truncate(time.Minute)
 	switch {
 	case len(r.Unknown) > 0:
 		return failed("this operator does not support " + strings.Join(r.Unknown, ", ") + "; it implements only spec.pvcName")
@@ -75,8 +79,8 @@ func Answer(r Request) (Step, reason.Finding) {
 		return failed("its pod has not started within " + blockedTimeout.String() + ": " + r.Said)
 	case r.Pod == PodStarts && r.Age > Starts:
 		return failed("its pod has not started within " + Starts.String() + "; see `oc get events -n openshift-etcd`")
-	case r.Pod == PodRuns && r.Age > Starts+Takes:
-		return failed("its pod has not finished within " + Takes.String())
+	case r.Pod == PodRuns && r.Age > Starts+takes:
+		return failed("its pod has not finished within " + takes.String())
 	case r.Pod == PodStarts && r.Said != "":
 		return Wait, reason.Finding{Reason: reason.RequestWaitsForPod, Other: r.Said}
 	case r.Pod != NoPod:

@@ -11,7 +11,7 @@ import (
 const (
 	// overdueAfter is how long a due backup waits for a replacement or a rollout.
 	overdueAfter = Every / 2
-	// rolloutStep is longer than the time between two restarts of a rollout.
+	// rolloutStep is longer than the time between two restarts of a rollout, without the check and opening of the database.
 	rolloutStep = 2 * time.Minute
 )
 
@@ -23,17 +23,17 @@ type Cluster struct {
 }
 
 // WaitsForMembers returns why a backup that has been due for some time does not begin yet; the zero Finding if it does
-// (rule R16.1). A cluster of fewer than three voters has too few copies of its data to put one off.
+// (rule R16.1). Fewer than three members have too few copies of the data to put one off.
 func WaitsForMembers(s Situation, c Cluster, waited time.Duration) reason.Finding {
 	// A container that restarts again and again forgets how long it has waited.
 	recent := func(b Backup) bool { return s.Now.Sub(b.Time) < Every+overdueAfter }
-	if len(c.Uptimes) < 3 || waited >= overdueAfter || len(s.Backups) > 0 && !slices.ContainsFunc(s.Backups, recent) {
+	if len(c.Uptimes)+min(c.Learners, 1) < 3 || waited >= overdueAfter || len(s.Backups) > 0 && !slices.ContainsFunc(s.Backups, recent) {
 		return reason.Finding{}
 	}
 	switch youngest := slices.Min(c.Uptimes); {
 	case c.Learners > 0, len(c.Uptimes)%2 == 0 && youngest < overdueAfter:
 		return reason.Finding{Reason: reason.BackupWaitsForMembers, Other: "a member is joining or being replaced"}
-	case youngest < rolloutStep && s.Database > facts.LargeDatabaseBytes:
+	case youngest < rolloutStep+facts.SlowReadTime(s.Database) && s.Database > facts.LargeDatabaseBytes:
 		return reason.Finding{Reason: reason.BackupWaitsForMembers, Other: "a voter is down or has just restarted"}
 	}
 	return reason.Finding{}

@@ -93,7 +93,7 @@ func (c *requests) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	node := decide.Host(facts.NewView(&p.Snapshot))
 	for i := range open {
 		b := &open[i]
-		request := decide.Request{Before: before, Node: node}
+		request := decide.Request{Before: before, Node: node, Database: p.Snapshot.LargestDatabase()}
 		if pod := pods[podName(b)]; pod != nil {
 			request.Pod, request.Said = stateOf(pod)
 			request.Age, request.Place = c.Clock.Since(pod.CreationTimestamp.Time), placeOf(b, pod)

@@ -29,6 +29,8 @@ const (
 	scheduleLabel = "etcd.openshift.io/backup"
 	// answers is how many EtcdBackups of one Backup are kept, and how many backups unless it says otherwise.
 	answers = 15
+	// longestWait is how long a scheduled backup waits for a replacement or a rollout.
+	longestWait = 30 * time.Minute
 	// nameLayout follows the name of a Backup in that of an EtcdBackup.
 	nameLayout = "-20060102-1504"
 )
@@ -63,16 +65,26 @@ func (c *schedules) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 			last = timeOf(b, &made[0])
 		}
 		next, err := nextTime(b, last)
-		if err == nil && !next.After(now) {
+		due := next
+		if membersAreBusy(&p.Snapshot) {
+			due = next.Add(longestWait)
+		}
+		if err == nil && !due.After(now) {
 			err = c.ask(ctx, b, next)
 			r.Again = r.Again || err == nil
-		} else if err == nil && (r.Next.IsZero() || next.Before(r.Next)) {
-			r.Next = next
+		} else if err == nil && (r.Next.IsZero() || due.Before(r.Next)) {
+			r.Next = due
 		}
 		r.Fail(err)
 		r.Fail(c.forget(ctx, made))
 	}
 	return r
+}
+
+// membersAreBusy reports whether a replacement or a rollout is under way.
+func membersAreBusy(s *facts.Snapshot) bool {
+	return s.Desired.Known() && len(s.Members) > s.Desired.Replicas || slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Learner }) ||
+		slices.ContainsFunc(s.NodeStatuses, func(n facts.NodeStatus) bool { return n.Current != 0 && n.Current != s.LatestRevision })
 }
 
 // requestsOf returns the EtcdBackups of a Backup, from new to old.

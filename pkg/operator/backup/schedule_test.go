@@ -25,6 +25,7 @@ import (
 
 // calendar is an API server with EtcdBackups, and a clock.
 type calendar struct {
+	edits []factstest.Edit
 	operatorclient.EtcdBackupInterface
 	clock *clocktesting.FakePassiveClock
 	// behind is how late the clock of the API server is.
@@ -65,6 +66,7 @@ func newCalendar(t *testing.T) (c *calendar, etcd *passtest.EtcdResource, at fun
 		t.Helper()
 		c.clock.SetTime(factstest.Epoch.Add(after))
 		var p pass.Pass
+		p.Snapshot = factstest.New(c.edits...)
 		p.Objects.Backups, p.Objects.EtcdBackups = observe.Listed([]configv1alpha1.Backup{b}), observe.Listed(slices.Clone(c.made))
 		source.Publish(p)
 		if err := act(t.Context(), queue); err != nil {
@@ -146,6 +148,22 @@ func TestAScheduleWhoseBackupsFailIsDegraded(t *testing.T) {
 		got := etcd.Condition(SchedulesName + "Degraded")
 		if got.Status != step.want || got.Status == operatorv1.ConditionTrue && !strings.Contains(got.Message, "b-20260101-0400") {
 			t.Errorf("after %s: %+v", now, got)
+		}
+	}
+}
+
+// R16.4
+func TestAScheduledBackupWaitsForAReplacementOrARollout(t *testing.T) {
+	for name, edit := range map[string]factstest.Edit{
+		"a learner":      factstest.Learner(factstest.D),
+		"a fourth voter": factstest.Voter(factstest.D),
+		"a rollout":      func(w *factstest.World) { w.LatestRevision++ },
+	} {
+		c, _, at := newCalendar(t)
+		c.edits = []factstest.Edit{edit}
+		hourly := of("@hourly", "")
+		if early, late := at(time.Hour+longestWait-1, hourly), at(time.Hour+longestWait, hourly); len(early) != 0 || !slices.Equal(late, []string{"b-20260101-0100"}) {
+			t.Errorf("%s: there are %v before the limit, and %v after it", name, early, late)
 		}
 	}
 }
