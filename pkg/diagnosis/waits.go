@@ -110,7 +110,7 @@ func (c *cluster) waits() (all []Wait) {
 	for _, n := range c.Nodes {
 		// With enough voters, a node may stay a spare.
 		wanted := len(c.voters()) < c.desired() || c.OperatorWaits[Change{Join, n.Name}] != "" || c.notReady(n.Name) != nil || c.followTransfer(n.Name) != nil
-		if c.listed && wanted && !c.hostsVoter(n.Name) && !c.replaced(n.Name) && !c.Restoring {
+		if c.listed && wanted && !c.hostsVoter(n.Name) && !c.replaced(n.Name) && (!c.Restoring || c.followTransfer(n.Name) != nil) {
 			add(c.followJoin(n.Name), c.learnsSince(cmp.Or(c.memberOn(n.Name), &member{node: n.Name})), restartTimeout)
 		}
 	}

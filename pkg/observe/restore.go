@@ -34,7 +34,8 @@ type Restore struct {
 	// Healthy and Desired count voters, as last seen. Desired is 0 until it is known.
 	Healthy int `json:"healthyVoters"`
 	Desired int `json:"desiredVoters"`
-	// MostVoters is the highest number of voters so far, and LastJoin when the operator first saw that many.
+	// MostVoters is the highest number of voters so far, and LastJoin when the operator first saw that many, or last saw a
+	// learner receive its snapshot.
 	MostVoters int       `json:"mostVoters"`
 	LastJoin   time.Time `json:"lastJoin"`
 	// Stalled is true while LastJoin is more than RestoreJoinTimeout away.
@@ -83,6 +84,10 @@ func (r Restore) After(s *facts.Snapshot) Restore {
 		view := facts.NewView(s)
 		if view.Voters > r.MostVoters {
 			r.MostVoters, r.LastJoin = view.Voters, s.ObservedAt.UTC().Truncate(time.Second)
+		}
+		// Each change is a write, so once a minute is enough.
+		if s.ObservedAt.Sub(r.LastJoin) > time.Minute && slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Transfer.Receiving() }) {
+			r.LastJoin = s.ObservedAt.UTC().Truncate(time.Second)
 		}
 		r.Healthy, r.Completed = view.HealthyVoters, r.Desired > 0 && view.Voters >= r.Desired
 	}

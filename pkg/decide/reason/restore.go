@@ -4,7 +4,7 @@ package reason
 // findings then only say that members are missing, and their remedies would replace hosts that are about to join.
 func ShownDuringRestore(r Reason) bool {
 	switch r {
-	case RestoreInProgress:
+	case RestoreInProgress, ReceivingSnapshot, LearnerOpensDatabase:
 		return true
 	case EtcdWaitsForRoom, EtcdDiskFull, EtcdDiskNotWritable, EtcdDataNotMounted, EtcdDataOfAnotherCluster:
 		// Such a host does not come back without an administrator.

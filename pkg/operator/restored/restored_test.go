@@ -128,6 +128,19 @@ func TestARestoreIsReportedUntilFullStrengthAndNeverAgain(t *testing.T) {
 	c.says("True RestoreInProgress restored from the data of node-a; 1 of 3 members are back", false)
 }
 
+func TestASnapshotThatArrivesIsProgressOfTheRestore(t *testing.T) {
+	c := newCluster(t, "a.db")
+	c.after(0, oneBack)
+	for range 5 {
+		c.after(5*time.Minute, oneBack, ft.Learner(ft.D), ft.Unhealthy(ft.D, time.Hour),
+			ft.Member(ft.D, func(m *facts.Member) { m.Transfer.ReceivedBytes = 6e9 }))
+	}
+	c.says("True RestoreInProgress restored from a.db; 1 of 3 members are back", true)
+	if got := c.resource.Condition("OtherProgressing").Message; !strings.Contains(got, "6000 MB received (to unblock: wait") {
+		t.Errorf("the progress is hidden: %q", got)
+	}
+}
+
 func TestAdviceReturnsWhenMembersStayAway(t *testing.T) {
 	const stalled = "True RestoreStalled restored from a.db; 1 of 3 members are back, and none has joined for 10 minutes " +
 		"(to unblock: see the ClusterMemberControllerProgressing condition, or run `oc etcd explain`)"
