@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -17,8 +18,10 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/keyspace"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
 )
 
 // An API server is named after its namespace. Each has its own keys.
@@ -156,10 +159,26 @@ func (r *restoring) checkKeysElsewhere(ctx context.Context) error {
 	if r.own {
 		return nil
 	}
-	listing, cancel := context.WithTimeout(ctx, listTimeout)
+	timeout := listTimeout
+	if info, err := os.Stat(start.DatabaseIn(r.DataDirectory)); err == nil {
+		// The database may be copied, and is then read.
+		timeout += 3 * facts.SlowReadTime(info.Size())
+	}
+	listing, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	// A new host has no data, and nothing of the old cluster runs beside it.
-	present, _, _ := r.presentKeys(listing)
+	present, _, err := r.presentKeys(listing)
+	switch {
+	case err == nil, errors.Is(err, fs.ErrNotExist):
+		// A new host has no data, and nothing of the old cluster runs beside it.
+	case listing.Err() != nil:
+		r.refuse(reason.Finding{
+			Reason: reason.EncryptionKeysUnreadable, Other: fmt.Sprintf("this host's data was not listed within %s", timeout),
+			Remedy: "try again, or restore on a control-plane host that runs an API server",
+		})
+	default:
+		// Damaged data is a common reason to restore.
+		fmt.Fprintf(r.Out, "WARNING: it is not known whether the API servers have encryption keys that are newer than the backup: %v.\n", err)
+	}
 	var restored *keyData
 	for key := range present {
 		_, name, _ := strings.Cut(strings.TrimPrefix(key, "/"), "/")
@@ -167,7 +186,6 @@ func (r *restoring) checkKeysElsewhere(ctx context.Context) error {
 			continue
 		}
 		if restored == nil {
-			var err error
 			if restored, err = readKeyData(ctx, r.backup.Database, nil, r.Now()); err != nil {
 				return fmt.Errorf("read the encryption keys in the snapshot: %w", err)
 			}
