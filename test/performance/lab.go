@@ -110,7 +110,7 @@ func (lab) replace(old string) time.Duration {
 
 // backUp waits for the new host's first hourly backup, and asks for one if the disk is too full for that.
 func (lab) backUp() {
-	must(run("lab-ssh", "master-3", `sleep 20; cd /var/lib/etcd-auto-backup
+	must(run("lab-ssh", "master-3", "sh", "-c", `sleep 20; cd /var/lib/etcd-auto-backup
 		while ls -d .etcd-backup-*; do sleep 1; done
 		ls -d 2* || /etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member backup /var/lib/measured`))
 }
