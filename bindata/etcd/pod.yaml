@@ -117,6 +117,9 @@ spec:
     # A member that falls further behind gets the whole database again. etcd's 5,000 last 21 s at 240 writes/s, less than a
     # restart with some gigabytes. Every member keeps these entries in memory.
     - {name: ETCD_SNAPSHOT_CATCHUP_ENTRIES, value: "20000"}
+    # A compaction reads the whole database, and requests wait for each batch. etcd's 1,000 revisions take most of a second
+    # if they come from the disk.
+    - {name: ETCD_COMPACTION_BATCH_LIMIT, value: "200"}
     # API servers serve consistent reads from their caches only if etcd tells them often how far they are.
     - {name: ETCD_WATCH_PROGRESS_NOTIFY_INTERVAL, value: 5s}
     # Both as with the stock operator: OpenShift's tests count these warnings, and support asks for profiles.
