@@ -194,8 +194,22 @@ func (p *Player) play(ctx context.Context) error {
 		if err == nil {
 			err = readErr
 		}
+		if err == nil && !p.scenario.Unfinished && p.hashTime() > 0 {
+			// Each member has just been silent for its digest.
+			err = p.awaitWhole(ctx)
+		}
 	}
 	return err
+}
+
+// hashTime is how long the members may take for their digests, one after the other; 0 for small databases.
+func (p *Player) hashTime() (sum time.Duration) {
+	const bytesPerSecond = 100 << 20
+	f, _, _ := p.now()
+	for _, m := range f.Members {
+		sum += time.Duration(m.DatabaseBytes/bytesPerSecond) * time.Second
+	}
+	return sum
 }
 
 func (p *Player) takeSteps(ctx context.Context) error {
@@ -386,7 +400,7 @@ func (p *Player) startLoad(ctx context.Context, running *sync.WaitGroup) {
 // digest of all its data.
 func (p *Player) readBack(ctx context.Context) error {
 	p.say("reading everything back")
-	ctx, cancel := context.WithTimeoutCause(ctx, readBackDeadline, errors.New("reading back took too long"))
+	ctx, cancel := context.WithTimeoutCause(ctx, readBackDeadline+p.hashTime(), errors.New("reading back took too long"))
 	defer cancel()
 	var healthy []facts.Member
 	if err := p.await(ctx, "a member that answers", readBackDeadline, func(f facts.Facts) (bool, error) {
