@@ -376,8 +376,24 @@ func (h *Host) removeDisk() error {
 	h.disk.Lock()
 	defer h.disk.Unlock()
 	h.removed = true
-	if err := errors.Join(h.unmountDataDisk(), os.RemoveAll(h.folder)); err != nil {
+	unmounted := h.unmountDataDisk()
+	h.holdLargeData()
+	if err := errors.Join(unmounted, os.RemoveAll(h.folder)); err != nil {
 		return fmt.Errorf("remove the disk of %s: %w", h.Name, err)
 	}
 	return nil
+}
+
+// holdLargeData keeps the files of a large database open until the lab ends. To free gigabytes stalls the file system for
+// seconds, and real hosts do not share one.
+func (h *Host) holdLargeData() {
+	if info, err := os.Stat(filepath.Join(h.dataDirectory(), "member/snap/db")); err != nil || info.Size() < 256<<20 {
+		return
+	}
+	// The pattern is well formed, and a file that cannot be opened is only freed earlier.
+	paths, _ := filepath.Glob(h.dataDirectory() + "*/*/*")
+	deeper, _ := filepath.Glob(h.dataDirectory() + "*/*/*/*")
+	for _, path := range append(paths, deeper...) {
+		_, _ = unix.Open(path, unix.O_RDONLY|unix.O_CLOEXEC, 0)
+	}
 }
