@@ -190,13 +190,9 @@ func (p *Player) play(ctx context.Context) error {
 	stopLoading()
 	loaded.Wait()
 	if p.scenario.Load.Clients > 0 {
-		readErr := p.readBack(ctx)
+		readErr := p.readBack(ctx, stopWatching)
 		if err == nil {
 			err = readErr
-		}
-		if err == nil && !p.scenario.Unfinished && p.hashTime() > 0 {
-			// Each member has just been silent for its digest.
-			err = p.awaitWhole(ctx)
 		}
 	}
 	return err
@@ -398,7 +394,7 @@ func (p *Player) startLoad(ctx context.Context, running *sync.WaitGroup) {
 
 // readBack records what is there in the end: every key, and every member's
 // digest of all its data.
-func (p *Player) readBack(ctx context.Context) error {
+func (p *Player) readBack(ctx context.Context, stopWatching func()) error {
 	p.say("reading everything back")
 	ctx, cancel := context.WithTimeoutCause(ctx, readBackDeadline+p.hashTime(), errors.New("reading back took too long"))
 	defer cancel()
@@ -421,6 +417,11 @@ func (p *Player) readBack(ctx context.Context) error {
 	response, err := client.Get(ctx, p.loadPrefix, clientv3.WithCountOnly())
 	if err != nil {
 		return fmt.Errorf("read the store's revision: %w", err)
+	}
+	if p.hashTime() > 0 {
+		// A member serves nobody while it makes its digest, and that is the lab's own doing.
+		stopWatching()
+		p.writer.EndWatch()
 	}
 	for _, m := range healthy {
 		p.writer.Hash(p.hash(ctx, m, response.Header.Revision))

@@ -2,6 +2,7 @@ package history
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -33,6 +34,8 @@ type Writer struct {
 	failure error
 	// sampled is the last sample.
 	sampled *facts.Facts
+	// watchEnded is 0 unless EndWatch was called.
+	watchEnded time.Duration
 }
 
 // Create begins a recording in folder, which exists.
@@ -122,6 +125,13 @@ func (w *Writer) Usage(u Usage) { w.put(line{Usage: &u}) }
 // Load records when the load ran.
 func (w *Writer) Load(span LoadSpan) { w.put(line{Load: &span}) }
 
+// EndWatch makes this moment the end of the recording's time. Only digests may follow.
+func (w *Writer) EndWatch() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.watchEnded = time.Since(w.began)
+}
+
 // Close ends the recording; stopped is empty if the scenario was played to its
 // end. It reports the first failure of all writing.
 func (w *Writer) Close(stopped string) error {
@@ -131,7 +141,7 @@ func (w *Writer) Close(stopped string) error {
 		return w.failure
 	}
 	if w.failure == nil {
-		w.write(line{End: &End{Lines: w.number, At: time.Since(w.began), Stopped: stopped}})
+		w.write(line{End: &End{Lines: w.number, At: cmp.Or(w.watchEnded, time.Since(w.began)), Stopped: stopped}})
 	}
 	return w.release()
 }
