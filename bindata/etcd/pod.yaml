@@ -115,8 +115,9 @@ spec:
     # different values would end up with different member lists (rule R5.6).
     - {name: ETCD_MAX_LEARNERS, value: "8"}
     # A member that falls further behind gets the whole database again. etcd's 5,000 last 21 s at 240 writes/s, less than a
-    # restart with some gigabytes. Every member keeps these entries in memory.
-    - {name: ETCD_SNAPSHOT_CATCHUP_ENTRIES, value: "20000"}
+    # restart with some gigabytes, or a snapshot on a slow link. Every member keeps these entries in memory; etcd 3.5 kept up
+    # to twice as many.
+    - {name: ETCD_SNAPSHOT_CATCHUP_ENTRIES, value: "50000"}
     # A compaction reads the whole database, and requests wait for each batch. etcd's 1,000 revisions take most of a second
     # if they come from the disk.
     - {name: ETCD_COMPACTION_BATCH_LIMIT, value: "200"}

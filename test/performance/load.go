@@ -73,7 +73,7 @@ func put(key int) *pb.PutRequest {
 
 // fill writes in large transactions, and then pushes those out of the log that members keep in memory.
 func fill(v voter, megabytes int) {
-	const batch, logEntries = 100, 20_500
+	const batch, logEntries = 100, 50_500
 	kv := pb.NewKVClient(v.conn)
 	write := func(txn *pb.TxnRequest) {
 		retry(time.Second, func() error { _, err := kv.Txn(context.Background(), txn); return err })
