@@ -384,8 +384,8 @@ func (h *Host) removeDisk() error {
 	return nil
 }
 
-// holdLargeData keeps the files of a large database open until the lab ends. To free gigabytes stalls the file system for
-// seconds, and real hosts do not share one.
+// holdLargeData keeps the files of a large database open until the lab ends. Syncs on a file system wait while it frees
+// gigabytes, and real hosts do not share one.
 func (h *Host) holdLargeData() {
 	if info, err := os.Stat(filepath.Join(h.dataDirectory(), "member/snap/db")); err != nil || info.Size() < 256<<20 {
 		return
