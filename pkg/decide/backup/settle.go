@@ -38,3 +38,19 @@ func WaitsForMembers(s Situation, c Cluster, waited time.Duration) reason.Findin
 	}
 	return reason.Finding{}
 }
+
+// ScheduleDelay returns how long a scheduled backup waits for a replacement or a rollout (rule R16.4). A rollout that has
+// not begun does not count: it may be held for days.
+func ScheduleDelay(s *facts.Snapshot) time.Duration {
+	var installs, updated, outdated bool
+	for _, n := range s.NodeStatuses {
+		installs = installs || n.Target != 0
+		updated = updated || n.Current == s.LatestRevision
+		outdated = outdated || n.Current != 0 && n.Current != s.LatestRevision
+	}
+	if installs || updated && outdated || s.Desired.Known() && len(s.Members) > s.Desired.Replicas ||
+		slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Learner }) {
+		return overdueAfter
+	}
+	return 0
+}

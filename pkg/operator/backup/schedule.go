@@ -16,6 +16,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -29,8 +30,6 @@ const (
 	scheduleLabel = "etcd.openshift.io/backup"
 	// answers is how many EtcdBackups of one Backup are kept, and how many backups unless it says otherwise.
 	answers = 15
-	// longestWait is how long a scheduled backup waits for a replacement or a rollout.
-	longestWait = 30 * time.Minute
 	// nameLayout follows the name of a Backup in that of an EtcdBackup.
 	nameLayout = "-20060102-1504"
 )
@@ -65,10 +64,7 @@ func (c *schedules) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 			last = timeOf(b, &made[0])
 		}
 		next, err := nextTime(b, last)
-		due := next
-		if membersAreBusy(&p.Snapshot) {
-			due = next.Add(longestWait)
-		}
+		due := next.Add(decide.ScheduleDelay(&p.Snapshot))
 		if err == nil && !due.After(now) {
 			err = c.ask(ctx, b, next)
 			r.Again = r.Again || err == nil
@@ -79,12 +75,6 @@ func (c *schedules) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 		r.Fail(c.forget(ctx, made))
 	}
 	return r
-}
-
-// membersAreBusy reports whether a replacement or a rollout is under way.
-func membersAreBusy(s *facts.Snapshot) bool {
-	return s.Desired.Known() && len(s.Members) > s.Desired.Replicas || slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.Learner }) ||
-		slices.ContainsFunc(s.NodeStatuses, func(n facts.NodeStatus) bool { return n.Current != 0 && n.Current != s.LatestRevision })
 }
 
 // requestsOf returns the EtcdBackups of a Backup, from new to old.

@@ -157,13 +157,19 @@ func TestAScheduledBackupWaitsForAReplacementOrARollout(t *testing.T) {
 	for name, edit := range map[string]factstest.Edit{
 		"a learner":      factstest.Learner(factstest.D),
 		"a fourth voter": factstest.Voter(factstest.D),
-		"a rollout":      func(w *factstest.World) { w.LatestRevision++ },
+		"a rollout":      func(w *factstest.World) { w.LatestRevision++; w.NodeStatuses[0].Current++ },
+		"an install":     func(w *factstest.World) { w.LatestRevision++; w.NodeStatuses[0].Target = w.LatestRevision },
 	} {
 		c, _, at := newCalendar(t)
 		c.edits = []factstest.Edit{edit}
 		hourly := of("@hourly", "")
-		if early, late := at(time.Hour+longestWait-1, hourly), at(time.Hour+longestWait, hourly); len(early) != 0 || !slices.Equal(late, []string{"b-20260101-0100"}) {
+		if early, late := at(90*time.Minute-1, hourly), at(90*time.Minute, hourly); len(early) != 0 || !slices.Equal(late, []string{"b-20260101-0100"}) {
 			t.Errorf("%s: there are %v before the limit, and %v after it", name, early, late)
 		}
+	}
+	c, _, at := newCalendar(t)
+	c.edits = []factstest.Edit{func(w *factstest.World) { w.LatestRevision++ }}
+	if got := at(time.Hour, of("@hourly", "")); len(got) != 1 {
+		t.Errorf("a rollout that has not begun delays the backup: there are %v", got)
 	}
 }
