@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/klog/v2"
 
-	"github.com/openshift/cluster-etcd-operator/bindata"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/install"
@@ -170,7 +169,7 @@ func (c *controller) binaryPod(p *pass.Pass, node *facts.Node) (*corev1.Pod, err
 		return nil, err
 	}
 	name, revision := string(node.Name), strconv.Itoa(node.Etcd.Revision)
-	pod := bindata.MustDecode[corev1.Pod]("etcd/installer-pod.yaml")
+	pod := podTemplate().DeepCopy()
 	pod.Name, pod.Labels, pod.Spec.NodeName = appBinary+"-"+name, recordLabels(appBinary), name
 	pod.Annotations[clusterAnnotation], pod.Annotations[nodeAnnotation] = cluster, nodeUID(p, name)
 

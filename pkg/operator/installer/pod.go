@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/openshift/library-go/pkg/operator/resource/resourceread"
 	corev1 "k8s.io/api/core/v1"
@@ -138,6 +139,8 @@ func (c *controller) fillTrial(pod *corev1.Pod, revision string) error {
 	return nil
 }
 
+var podTemplate = sync.OnceValue(func() *corev1.Pod { return bindata.MustDecode[corev1.Pod]("etcd/installer-pod.yaml") })
+
 // hostPod returns the pod that brings what has no revision to a node. It brings what the operator has, and the host keeps its own
 // copy of the rest: the member list may be unknown, or a Secret missing, for want of what this pod brings (rule R13.10).
 func (c *controller) hostPod(p *pass.Pass, node string) (*corev1.Pod, error) {
@@ -149,7 +152,7 @@ func (c *controller) hostPod(p *pass.Pass, node string) (*corev1.Pod, error) {
 	if err != nil {
 		return nil, err
 	}
-	pod := bindata.MustDecode[corev1.Pod]("etcd/installer-pod.yaml")
+	pod := podTemplate().DeepCopy()
 	pod.Annotations[filesAnnotation], pod.Annotations[nodeAnnotation] = files, nodeUID(p, node)
 	pod.Spec.NodeName = node
 	container := &pod.Spec.Containers[0]

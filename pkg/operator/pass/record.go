@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 
 	"k8s.io/klog/v2"
 
@@ -45,26 +46,15 @@ func withRules(d *decide.Decisions) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	var line []byte
-	copied := 0
-	for tokens := json.NewDecoder(bytes.NewReader(plain)); ; {
-		token, err := tokens.Token()
-		if err == io.EOF {
-			return append(line, plain[copied:]...), nil
-		} else if err != nil {
-			return nil, err
+	// Inside a string, these quotes would be escaped.
+	const key = `"Reason":"`
+	parts := bytes.Split(plain, []byte(key))
+	line := slices.Clone(parts[0])
+	for _, part := range parts[1:] {
+		if name, _, _ := bytes.Cut(part, []byte(`"`)); len(name) > 0 {
+			line = fmt.Appendf(line, `"Rule":%q,`, reason.Finding{Reason: reason.Reason(name)}.Rule())
 		}
-		end := int(tokens.InputOffset())
-		if token != "Reason" || plain[end] != ':' {
-			continue
-		}
-		var f reason.Finding
-		if err := tokens.Decode(&f.Reason); err != nil {
-			return nil, err
-		}
-		if f.Reason != "" {
-			key := end - len(`"Reason"`)
-			line, copied = fmt.Appendf(append(line, plain[copied:key]...), `"Rule":%q,`, f.Rule()), key
-		}
+		line = append(append(line, key...), part...)
 	}
+	return line, nil
 }
