@@ -21,6 +21,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/parts"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/player"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
+	_ "github.com/openshift/cluster-etcd-operator/lab/internal/simulation/queues"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/simulation/world"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/oracle"

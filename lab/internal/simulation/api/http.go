@@ -112,6 +112,9 @@ func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	q := t.parse(r)
 	return t.client.Ask(r.Context(), q, func() *http.Response {
 		response := &http.Response{StatusCode: http.StatusOK, Header: http.Header{"Content-Type": {runtime.ContentTypeJSON}}, Request: r}
+		if q.protobuf {
+			response.Header.Set("Content-Type", runtime.ContentTypeProtobuf)
+		}
 		if q.Verb == "watch" && q.resource != nil {
 			response.Body = t.watch(r.Context(), q)
 			return response
@@ -122,8 +125,7 @@ func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
 			status := cmp.Or(failure, apierrors.NewBadRequest(err.Error())).ErrStatus
 			status.APIVersion, status.Kind = "v1", "Status"
 			response.StatusCode, body = int(status.Code), must(json.Marshal(status))
-		} else if q.protobuf {
-			response.Header.Set("Content-Type", runtime.ContentTypeProtobuf)
+			response.Header.Set("Content-Type", runtime.ContentTypeJSON)
 		}
 		response.Body = io.NopCloser(bytes.NewReader(body))
 		return response
@@ -144,7 +146,7 @@ func (s *Store) answer(q *Request) ([]byte, error) {
 	case err != nil:
 		return nil, err
 	case q.protobuf:
-		return runtime.Encode(protobufEncoder.Serializer, item.typed())
+		return item.protobuf(), nil
 	}
 	return item.json(), nil
 }

@@ -32,8 +32,8 @@ type object = unstructured.Unstructured
 // stored is one version of an object. It never changes, so each of its forms is made once.
 type stored struct {
 	*object
-	json  func() []byte
-	typed func() runtime.Object
+	json, protobuf func() []byte
+	typed          func() runtime.Object
 }
 
 type change struct {
@@ -117,11 +117,19 @@ func keyOf(o metav1.Object) string { return o.GetNamespace() + "/" + o.GetName()
 func (s *Store) freeze(o *object) *stored {
 	s.version++
 	o.SetResourceVersion(strconv.Itoa(s.version))
-	return &stored{o, sync.OnceValue(func() []byte { return must(json.Marshal(o.Object)) }), sync.OnceValue(func() runtime.Object {
+	return s.withForms(o)
+}
+
+func (s *Store) withForms(o *object) *stored {
+	item := &stored{object: o}
+	item.json = sync.OnceValue(func() []byte { return must(json.Marshal(o.Object)) })
+	item.protobuf = sync.OnceValue(func() []byte { return must(runtime.Encode(protobufEncoder.Serializer, item.typed())) })
+	item.typed = sync.OnceValue(func() runtime.Object {
 		typed := must(s.scheme.New(o.GroupVersionKind()))
 		utilruntime.Must(runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed))
 		return typed
-	})}
+	})
+	return item
 }
 
 func (r *resource) record(c change) {

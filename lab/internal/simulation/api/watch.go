@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 )
 
 // watch is the body of an answer that goes on.
@@ -33,25 +34,33 @@ func (t transport) watch(ctx context.Context, q *Request) *watch {
 		}
 	}
 	if q.query.Has("sendInitialEvents") {
-		const end = `{"apiVersion":%q,"kind":%q,"metadata":{"resourceVersion":"%d","annotations":{%q:"true"}}}`
-		w.event("BOOKMARK", fmt.Appendf(nil, end, q.groupVersion, q.resource.kind.Kind, from, metav1.InitialEventsAnnotationKey))
+		end := &object{}
+		end.SetGroupVersionKind(q.resource.kind)
+		end.SetResourceVersion(strconv.Itoa(from))
+		end.SetAnnotations(map[string]string{metav1.InitialEventsAnnotationKey: "true"})
+		w.event("BOOKMARK", t.withForms(end))
 	}
 	w.next, _ = slices.BinarySearchFunc(q.resource.history, from+1, func(c change, version int) int { return c.version - version })
 	return w
 }
 
-func (w *watch) event(kind string, object []byte) {
-	fmt.Fprintf(&w.unread, `{"type":%q,"object":%s}`+"\n", kind, object)
+func (w *watch) event(kind string, item *stored) {
+	if !w.request.protobuf {
+		fmt.Fprintf(&w.unread, `{"type":%q,"object":%s}`+"\n", kind, item.json())
+		return
+	}
+	event := metav1.WatchEvent{Type: kind, Object: runtime.RawExtension{Raw: item.protobuf()}}
+	must(protobufEncoder.StreamSerializer.NewFrameWriter(&w.unread).Write(must(event.Marshal())))
 }
 
 func (w *watch) add(c change) {
 	switch was, is := w.matches(c.old), w.matches(c.new); {
 	case was && is:
-		w.event("MODIFIED", c.new.json())
+		w.event("MODIFIED", c.new)
 	case is:
-		w.event("ADDED", c.new.json())
+		w.event("ADDED", c.new)
 	case was:
-		w.event("DELETED", c.old.json())
+		w.event("DELETED", c.old)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
@@ -218,7 +219,7 @@ func conditionsOf(items []unstructured.Unstructured, name string) []facts.Condit
 		var status struct {
 			Conditions []facts.Condition `json:"conditions"`
 		}
-		raw, found, _ := unstructured.NestedMap(item.Object, "status")
+		raw, found := item.Object["status"].(map[string]any)
 		if !found || runtime.DefaultUnstructuredConverter.FromUnstructured(raw, &status) != nil {
 			return nil
 		}
@@ -253,16 +254,7 @@ func revisionsOf(items []unstructured.Unstructured) (latest int, revisions []fac
 func desired(configs []corev1.ConfigMap, sets []unstructured.Unstructured) int {
 	wanted := 0
 	for _, config := range configs {
-		var install struct {
-			ControlPlane struct{ Replicas json.RawMessage }
-			Arbiter      struct{ Replicas json.RawMessage }
-		}
-		if err := yaml.Unmarshal([]byte(config.Data["install-config"]), &install); err != nil {
-			// A scenario may break it; the operator keeps the last good value, and so
-			// does whoever judges it.
-			continue
-		}
-		wanted = number(install.ControlPlane.Replicas) + number(install.Arbiter.Replicas)
+		wanted = installedReplicas(config.Data["install-config"])
 	}
 	for _, set := range sets {
 		state, _, _ := unstructured.NestedString(set.Object, "spec", "state")
@@ -272,6 +264,26 @@ func desired(configs []corev1.ConfigMap, sets []unstructured.Unstructured) int {
 		}
 	}
 	return wanted
+}
+
+// replicasByConfig has the results of installedReplicas, which each sample needs.
+var replicasByConfig sync.Map
+
+// installedReplicas is 0 for a config that a scenario has broken. The operator keeps the last good value, and so does
+// whoever judges it.
+func installedReplicas(config string) int {
+	if known, found := replicasByConfig.Load(config); found {
+		return known.(int)
+	}
+	var install struct {
+		ControlPlane, Arbiter struct{ Replicas json.RawMessage }
+	}
+	if yaml.Unmarshal([]byte(config), &install) != nil {
+		return 0
+	}
+	replicas := number(install.ControlPlane.Replicas) + number(install.Arbiter.Replicas)
+	replicasByConfig.Store(config, replicas)
+	return replicas
 }
 
 // override returns controlPlane.replicas of the etcd resource's unsupportedConfigOverrides; 0 if there is no sane one.
