@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
@@ -92,11 +93,12 @@ var resources = []struct {
 // byName are the objects that are requested by name if their list fails. They show what the operator does.
 var byName = map[string]string{etcds: "cluster", etcdCore + "configmaps": "etcd-explanation", config + "clusteroperators": "etcd"}
 
-// controllers are the containers whose logs say why a Machine, a drain or a CSR waits.
+// controllers are the containers whose logs say why a Machine, a drain, a CSR or a member waits.
 var controllers = []struct{ namespace, selector, container string }{
 	{"openshift-machine-api", "k8s-app=controller", "machine-controller"},
 	{"openshift-machine-config-operator", "k8s-app=machine-config-controller", "machine-config-controller"},
 	{"openshift-cluster-machine-approver", "app=machine-approver", "machine-approver-controller"},
+	{"openshift-etcd-operator", "app=etcd-operator", "etcd-operator"},
 }
 
 // origins name each source of evidence by the command that shows it, and give the prefix of its files.
@@ -203,22 +205,26 @@ func (c *Cluster) fromPods(ctx context.Context, found *files, logs bool, list []
 		if !logs {
 			break
 		}
-		all.Go(func() { c.log(ctx, found, pod.Name, false) })
-		if slices.ContainsFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool {
-			return s.Name == "etcd" && s.RestartCount > 0
-		}) {
-			all.Go(func() { c.log(ctx, found, pod.Name, true) })
+		all.Go(func() { c.log(ctx, found, pod.Name, "etcd", false) })
+		for _, s := range pod.Status.ContainerStatuses {
+			if s.Name == "etcd" && s.RestartCount > 0 {
+				all.Go(func() { c.log(ctx, found, pod.Name, s.Name, true) })
+			}
+		}
+		// Init containers run in order, so the first that is not ready holds up the pod.
+		if s := facts.Find(pod.Status.InitContainerStatuses, func(s corev1.ContainerStatus) bool { return !s.Ready }); s != nil {
+			all.Go(func() { c.log(ctx, found, pod.Name, s.Name, false) })
 		}
 	}
 	c.etcdInfo(ctx, found, pods.Items)
 	all.Wait()
 }
 
-func (c *Cluster) log(ctx context.Context, found *files, pod string, previous bool) {
+func (c *Cluster) log(ctx context.Context, found *files, pod, container string, previous bool) {
 	ctx, cancel := context.WithTimeout(ctx, logTimeout)
 	defer cancel()
-	body, err := c.fetch(ctx, fmt.Sprintf("%spods/%s/log?container=etcd&timestamps=true&tailLines=%d&limitBytes=%d&previous=%t",
-		etcdCore, pod, logLines, logBytes, previous), cached)
+	body, err := c.fetch(ctx, fmt.Sprintf("%spods/%s/log?container=%s&timestamps=true&tailLines=%d&limitBytes=%d&previous=%t",
+		etcdCore, pod, container, logLines, logBytes, previous), cached)
 	if len(body) >= logBytes {
 		// The API server cuts off the newest lines, which are those that matter.
 		err = fmt.Errorf("its last %d lines have more than %d MiB", logLines, logBytes>>20)
@@ -227,9 +233,9 @@ func (c *Cluster) log(ctx context.Context, found *files, pod string, previous bo
 	if previous {
 		name = "previous.log"
 	}
-	// The kubelet may have removed the previous container already.
-	if err == nil || !previous {
-		found.add("namespaces/openshift-etcd/pods/"+pod+"/etcd/etcd/logs/"+name, body, err)
+	// The kubelet may have removed the previous container already, and an init container may not have started.
+	if err == nil || !previous && container == "etcd" {
+		found.add("namespaces/openshift-etcd/pods/"+pod+"/"+container+"/"+container+"/logs/"+name, body, err)
 	}
 }
 

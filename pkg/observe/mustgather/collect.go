@@ -101,8 +101,7 @@ func (c *collector) rooted(name string) string {
 // Enter implements unpack.Visitor.
 func (c *collector) Enter(directory string) bool {
 	_, below, inside := splitBase(c.rooted(directory))
-	return !inside || len(partsIn(below)) > 0 || strings.HasPrefix(below, "etcd_info/") ||
-		slices.ContainsFunc(unreadPlaces, func(p place) bool { return p.isAtOrBelow(below) })
+	return !inside || len(partsIn(below)) > 0 || strings.HasPrefix(below, "etcd_info/") || otherLogs.isAtOrBelow(below)
 }
 
 // Unlisted implements unpack.Visitor. A directory outside a gather, such as lost+found, is of no interest.

@@ -5,8 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
 // place is where a part lies below the base of a gather: one file, or a directory with a file for each object.
@@ -66,6 +64,7 @@ var places = []place{
 	{controllerLogs, "namespaces/openshift-machine-api/pods/*/machine-controller/*/logs"},
 	{controllerLogs, "namespaces/openshift-machine-config-operator/pods/*/machine-config-controller/*/logs"},
 	{controllerLogs, "namespaces/openshift-cluster-machine-approver/pods/*/machine-approver-controller/*/logs"},
+	{controllerLogs, "namespaces/openshift-etcd-operator/pods/*/etcd-operator/*/logs"},
 	{secrets, "namespaces/openshift-etcd/core/secrets"},
 	{alerts, "monitoring/prometheus/rules"},
 	{alerts, "monitoring/prometheus/alerts"},
@@ -74,18 +73,15 @@ var places = []place{
 	{logs, "namespaces/openshift-etcd/pods/etcd-*/etcd/etcd/logs/rotated"},
 }
 
-// unreadPlaces have evidence that is only listed, each under a name.
-var unreadPlaces = []place{
-	{"the logs of other containers in openshift-etcd", "namespaces/openshift-etcd/pods/*/*/*/logs/*.log"},
-	{"the operator's log", "namespaces/openshift-etcd-operator/pods/*/*/*/logs/*.log"},
-}
+// otherLogs is evidence that is only listed, under the name of its part.
+var otherLogs = place{"the logs of other containers in openshift-etcd", "namespaces/openshift-etcd/pods/*/*/*/logs/*.log"}
 
-// unreadName returns the name of the unread place that a file is in; empty for none.
+// unreadName returns the name under which a file is listed as unread; empty for none.
 func unreadName(file string) string {
-	return facts.First(unreadPlaces, func(p place) bool {
-		match, _ := path.Match(p.place, file)
-		return match
-	}).part
+	if match, _ := path.Match(otherLogs.place, file); match {
+		return otherLogs.part
+	}
+	return ""
 }
 
 // insightsPlaces are the layout of an Insights archive. It has only the pods that are not healthy, and their logs.
@@ -140,8 +136,8 @@ const (
 	csrs           = "CertificateSigningRequests"
 	pools          = "MachineConfigPools"
 	events         = "events"
-	controllerLogs = "logs of the Machine and drain controllers"
-	// notRead is any other file of etcd_info, one of unreadPlaces, or a log too many.
+	controllerLogs = "logs of controllers and init containers"
+	// notRead is any other file of etcd_info, one of otherLogs, or a log too many.
 	notRead = "not read"
 
 	clusterAPIMachines = "Cluster API Machine"

@@ -94,6 +94,8 @@ func describe(head []byte) string {
 		return "a file of type " + format
 	case kind != nil:
 		return "a Kubernetes " + cmp.Or(string(kind[1]), "List") + " that says nothing about etcd's health"
+	case ofKubelet.Match(head), bytes.Contains(head, []byte(`"kubelet.service"`)):
+		return "the kubelet's journal, which is read only in a sosreport that also has etcd's log"
 	case klogHead.Match(head):
 		return "the log of an operator or another Kubernetes component, with no line of etcd"
 	case forPeople.Match(head):

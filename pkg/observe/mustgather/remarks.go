@@ -66,6 +66,8 @@ func (g *candidate) readRemarks(name string, in io.Reader) error {
 	object := ""
 	if match := containerLog.FindStringSubmatch(name); match != nil {
 		object = "Container " + match[1]
+	} else if strings.HasPrefix(name, "namespaces/openshift-etcd-operator/") {
+		object = "Operator"
 	}
 	for _, line := range slices.Backward(lines) {
 		// Without --timestamps, the time stays unknown.
