@@ -54,7 +54,7 @@ type cluster struct {
 	findings []Finding
 }
 
-// objects are those of which findings quote more than the facts have.
+// objects are those of which findings quote more than the facts have. One that was not read is empty.
 type objects struct {
 	ClusterOperator *configv1.ClusterOperator
 	Etcd            *operatorv1.Etcd
@@ -100,9 +100,10 @@ func newCluster(e Evidence, seen *observe.Observation) *cluster {
 	o := &seen.Objects
 	c := &cluster{Evidence: e, id: e.ClusterID, known: facts.NewView(&seen.Snapshot), listed: seen.Snapshot.MemberList.Holds()}
 	c.objects = objects{
-		ClusterOperator: o.ClusterOperator.Value, Etcd: o.Etcd.Value, Nodes: o.Nodes.Items, OtherNodes: o.OtherNodes.Items,
-		Pods: o.Pods.Items, Upgrading: o.Upgrading(), Machines: map[string]machinev1beta1.Machine{},
-		MachineSet: o.ControlPlaneMachineSet, ClusterVersion: o.ClusterVersion.Value,
+		ClusterOperator: cmp.Or(o.ClusterOperator.Value, &configv1.ClusterOperator{}), Etcd: cmp.Or(o.Etcd.Value, &operatorv1.Etcd{}),
+		ClusterVersion: cmp.Or(o.ClusterVersion.Value, &configv1.ClusterVersion{}), Upgrading: o.Upgrading(),
+		Nodes: o.Nodes.Items, OtherNodes: o.OtherNodes.Items, Pods: o.Pods.Items,
+		Machines: map[string]machinev1beta1.Machine{}, MachineSet: o.ControlPlaneMachineSet,
 	}
 	for _, m := range o.ControlPlaneMachines() {
 		c.Machines[m.Name] = m
@@ -342,9 +343,13 @@ func (c *cluster) nodesAt(address string) []string {
 	return found
 }
 
+func (c *cluster) knownNode(name string) *facts.Node {
+	return cmp.Or(c.known.Node(facts.NodeName(name)), &facts.Node{Name: facts.NodeName(name)})
+}
+
 // machineOf returns the name of the Machine of a node or of its member, if that is known, and whether it is being deleted.
 func (c *cluster) machineOf(node string) (name string, deleting bool) {
-	machine, _ := c.known.MachineOfNode(cmp.Or(c.known.Node(facts.NodeName(node)), &facts.Node{Name: facts.NodeName(node)}))
+	machine, _ := c.known.MachineOfNode(c.knownNode(node))
 	if i := slices.IndexFunc(c.members, func(m *member) bool { return m.node == node && m.Machine != nil }); i >= 0 {
 		machine = c.members[i].Machine
 	}
@@ -402,11 +407,8 @@ func (c *cluster) plannedWork(node string) string {
 	if n != nil && n.Spec.Unschedulable && (c.Upgrading || n.Annotations[machineConfig+"state"] == "Working") {
 		return "its node is being updated"
 	}
-	if c.Etcd == nil || c.notReady(node) != nil {
-		return ""
-	}
 	// A pod that never came back does not show how long it has been away.
-	if c.awaySince(node).IsZero() && c.rolloutStuck() {
+	if c.notReady(node) != nil || c.awaySince(node).IsZero() && c.rolloutStuck() {
 		return ""
 	}
 	for _, s := range c.Etcd.Status.NodeStatuses {

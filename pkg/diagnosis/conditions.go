@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	configv1 "github.com/openshift/api/config/v1"
 	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
 
@@ -90,7 +89,7 @@ func (c *cluster) restarting() bool {
 
 // availability quotes what the ClusterOperator says of the members; it is empty if that is nothing.
 func (c *cluster) availability() string {
-	for _, k := range cmp.Or(c.ClusterOperator, &configv1.ClusterOperator{}).Status.Conditions {
+	for _, k := range c.ClusterOperator.Status.Conditions {
 		if k.Type == "Available" && k.Message != "" && !c.OperatorAway {
 			return "ClusterOperator etcd last said " + quote(k.Message)
 		}
@@ -141,10 +140,10 @@ func (c *cluster) readConditions() (all []condition) {
 			same.message += "\n" + k.message
 		}
 	}
-	for _, k := range cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status.Conditions {
+	for _, k := range c.Etcd.Status.Conditions {
 		add(condition{SourceEtcd, k.Type, string(k.Status), k.Reason, k.Message, k.LastTransitionTime.Time, nil})
 	}
-	for _, k := range cmp.Or(c.ClusterOperator, &configv1.ClusterOperator{}).Status.Conditions {
+	for _, k := range c.ClusterOperator.Status.Conditions {
 		whole := condition{SourceClusterOperator, string(k.Type), string(k.Status), k.Reason, k.Message, k.LastTransitionTime.Time, nil}
 		messages := ofController.Split(k.Message, -1)
 		if whole.message = messages[0]; len(messages) == 1 || whole.message != "" {
@@ -159,7 +158,7 @@ func (c *cluster) readConditions() (all []condition) {
 		}
 	}
 	for i := range all {
-		all[i].message = filler.ReplaceAllString(all[i].message, "")
+		all[i].message = strings.TrimSpace(filler.ReplaceAllString(all[i].message, ""))
 		all[i].nodes = c.nodesIn(all[i].message)
 	}
 	if len(leftOver) > 0 {
@@ -190,7 +189,7 @@ func (c *cluster) nodesIn(message string) (nodes []string) {
 			nodes = append(nodes, n.Name)
 		}
 	}
-	for _, s := range cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status.NodeStatuses {
+	for _, s := range c.Etcd.Status.NodeStatuses {
 		if mentions(message, s.NodeName) {
 			nodes = append(nodes, s.NodeName)
 		}
@@ -239,14 +238,14 @@ func (c *cluster) compare(k condition, f *Finding) {
 	case allAnswer && k.kind == "EtcdMembersDegraded":
 		f.Message += ", although all voters answer now"
 	}
-	f.Message += ": " + quote(cmp.Or(k.message, k.reason))
+	f.Message += ": " + quote(cmp.Or(fatalLine(k.message), k.message, k.reason))
 }
 
 var namesRevision = regexp.MustCompile(`(?:failing on|for) revision:? (\d+)`)
 
 // isSuperseded reports whether a condition is only about revisions of the etcd pod that all nodes have left behind.
 func (c *cluster) isSuperseded(k condition) bool {
-	newest, nodes := 0, cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status.NodeStatuses
+	newest, nodes := 0, c.Etcd.Status.NodeStatuses
 	for _, match := range namesRevision.FindAllStringSubmatch(k.message, -1) {
 		revision, _ := strconv.Atoi(match[1]) // One that is too large gives the largest.
 		newest = max(newest, revision)
@@ -264,7 +263,6 @@ func (c *cluster) outdatesOperator() bool {
 func badConditions(c *cluster) []Finding {
 	var found []Finding
 	outdated := c.outdatesOperator()
-	var messages []string
 	for _, k := range c.conditions {
 		// The links themselves were judged, and either have a finding or are contradicted.
 		if outdated && k.severity() == Info || k.kind == linksDegraded && len(c.Links) > 0 && c.listed {
@@ -308,11 +306,7 @@ func badConditions(c *cluster) []Finding {
 		if outdated {
 			f.Remedy = "resolve the findings above first, and follow no advice in this message: it may be older than they are"
 		}
-		// Controllers put their own words before an error that they share.
-		i := slices.IndexFunc(messages, func(other string) bool {
-			return other != "" && k.message != "" && (strings.HasSuffix(other, k.message) || strings.HasSuffix(k.message, other) ||
-				len(lastClause(other)) > 20 && lastClause(other) == lastClause(k.message))
-		})
+		i := slices.IndexFunc(found, func(other Finding) bool { return sameError(oneLine(other.from.message), oneLine(k.message)) })
 		if i < 0 && !c.OperatorAway && slices.ContainsFunc(k.nodes, c.removed) {
 			// What is left of a removed node is one finding, whatever the words.
 			i = slices.IndexFunc(found, func(other Finding) bool { return other.Remedy == f.Remedy && slices.Equal(other.Members, f.Members) })
@@ -320,10 +314,14 @@ func badConditions(c *cluster) []Finding {
 		if i >= 0 && found[i].Severity == f.Severity && slices.Equal(found[i].Members, f.Members) {
 			found[i].Evidence = append(found[i].Evidence, f.Evidence...)
 		} else {
-			found, messages = append(found, f), append(messages, k.message)
+			found = append(found, f)
 		}
 	}
 	return found
 }
 
-func lastClause(message string) string { return message[strings.LastIndex(message, ": ")+1:] }
+// sameError allows for the words that controllers put before an error that they share.
+func sameError(a, b string) bool {
+	cause := a[strings.LastIndex(a, ": ")+1:]
+	return a != "" && b != "" && (strings.HasSuffix(a, b) || strings.HasSuffix(b, a) || len(cause) > 20 && strings.HasSuffix(b, ":"+cause))
+}

@@ -38,10 +38,7 @@ func Diagnose(e Evidence, seen *observe.Observation) *Report {
 	r := &Report{
 		Findings: []Finding{}, NotLookedAt: c.notLookedAt(), Notes: append([]string{}, c.Notes...),
 		Databases: c.databases(), Timelines: c.timelines(), Links: c.reported, LinksJudged: c.listed,
-		QuorumProved: c.tooFewAnswer() && c.provesQuorum(),
-	}
-	if version := seen.Objects.ClusterVersion.Value; version != nil {
-		r.ClusterVersion = version.Status.Desired.Version
+		QuorumProved: c.tooFewAnswer() && c.provesQuorum(), ClusterVersion: c.ClusterVersion.Status.Desired.Version,
 	}
 	for _, check := range checks {
 		for _, f := range check(c) {
@@ -141,9 +138,9 @@ func (c *cluster) cite(s Source, format string, args ...any) Citation {
 	return Citation{File: cmp.Or(c.Sources[s].File, string(s)), Text: strings.TrimSpace(fmt.Sprintf(format, args...))}
 }
 
-func quote(text string) string {
-	return `"` + shorten(strings.Join(strings.Fields(text), " "), maxInMessage) + `"`
-}
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+func quote(text string) string { return `"` + shorten(oneLine(text), maxInMessage) + `"` }
 
 var (
 	// afterthought matches the sentences after an error, which mostly give advice.

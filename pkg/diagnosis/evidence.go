@@ -3,6 +3,8 @@ package diagnosis
 import (
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/etcdctl"
@@ -80,6 +82,8 @@ type Evidence struct {
 	Stock bool
 	// OperatorAway says that no operator keeps its conditions current.
 	OperatorAway bool
+	// OperatorPods say why.
+	OperatorPods []corev1.Pod `json:"-"`
 	// HandedBack says that the stock operator has run since this one last did.
 	HandedBack bool
 	// OperatorWaits has this operator's current reason for not changing a member or a revision; nil if that is not known.
@@ -100,7 +104,8 @@ const (
 )
 
 // Remark is a Warning event or a condition of an Object, such as "Machine a", or a logged line: that of a
-// controller has no Object, that of an init container "Container POD/NAME". A condition is current, and has no time.
+// controller has no Object, that of an init container "Container POD/NAME", and that of the etcd operator "Operator".
+// A condition is current, and has no time.
 type Remark struct {
 	File, Object, Text string
 	At                 time.Time

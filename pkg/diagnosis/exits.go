@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -86,9 +87,9 @@ func (c *cluster) findExits() (all []exit) {
 	for _, pod := range c.etcdPods() {
 		for _, s := range blocking(pod) {
 			ended, at := lastExit(&s)
-			text := lastLine(ended)
-			if down := crashLooping(&s) || s.State.Terminated != nil && ended.ExitCode != 0; down && text != "" && !c.works(pod.Spec.NodeName) {
-				note(exit{node: pod.Spec.NodeName, text: text, file: c.cite(SourcePods, "").File, at: at, severity: Critical})
+			said := c.containerSays(pod, &s)
+			if down := crashLooping(&s) || s.State.Terminated != nil && ended.ExitCode != 0; down && said.Text != "" && !c.works(pod.Spec.NodeName) {
+				note(exit{node: pod.Spec.NodeName, text: said.Text, file: said.File, at: at, severity: Critical})
 			}
 		}
 	}
@@ -159,17 +160,48 @@ func blocking(pod *corev1.Pod) []corev1.ContainerStatus {
 		slices.DeleteFunc(slices.Clone(pod.Status.ContainerStatuses), func(s corev1.ContainerStatus) bool { return s.Name != "etcd" })...)
 }
 
-// lastLine returns what a container said last, unless it was killed, or that is a stack trace or a line of etcd's log.
-func lastLine(ended *corev1.ContainerStateTerminated) string {
-	if said := facts.ReadTerminationMessage(ended.Message).Message; said != "" {
-		return said
-	}
-	text := strings.TrimSpace(ended.Message)
-	line := text[strings.LastIndexByte(text, '\n')+1:]
-	if ended.ExitCode == 137 || ended.ExitCode == 143 || strings.HasSuffix(line, "}") || strings.Contains(line, ".go:") {
+var (
+	// fatalEntry matches how a Go program exits: through klog, a panic, or etcd's logger.
+	fatalEntry = regexp.MustCompile(`(?m)\bF\d{4} [\d:.]+ +\d+ \S+\] (.*)|^(panic: .*)|` +
+		`"level":"(?:fatal|panic)".*?"msg":"(.*?)"[,}](?:.*?"error":"(.*?)"[,}])?`)
+	// lastError matches a log up to its last line that reports an error, and errorHead what klog puts before one.
+	lastError = regexp.MustCompile(`(?s:.*)\.go:\d+\] (.*(?i:error|fail).*)`)
+	errorHead = regexp.MustCompile(`^[EW]\d{4} [\d:.]+ +\d+ \S+\] `)
+)
+
+// fatalLine returns why a program has exited, from the end of its log; empty if that does not say.
+func fatalLine(log string) string {
+	match := fatalEntry.FindStringSubmatch(log)
+	if match == nil {
 		return ""
 	}
-	return line
+	// A retry loop of Kubernetes drops the error of its last attempt, which was logged before.
+	before, _, _ := strings.Cut(log, match[0])
+	if attempt := lastError.FindStringSubmatch(before); attempt != nil && strings.HasSuffix(match[1], "timed out waiting for the condition") {
+		return attempt[1]
+	}
+	return words(": ", match[1:]...)
+}
+
+// exitMessage returns why a container has exited, by its termination message. The last line counts unless the
+// container was killed, or that line is routine or part of a stack trace.
+func exitMessage(ended *corev1.ContainerStateTerminated) string {
+	text := strings.TrimSpace(ended.Message)
+	line := errorHead.ReplaceAllString(text[strings.LastIndexByte(text, '\n')+1:], "")
+	if ended.ExitCode == 137 || ended.ExitCode == 143 || strings.HasSuffix(line, "}") || strings.Contains(line, ".go:") {
+		line = ""
+	}
+	return cmp.Or(facts.ReadTerminationMessage(ended.Message).Message, fatalLine(text), line)
+}
+
+// containerSays returns the newest error of a container: from its present run, its last exit, or else its log.
+func (c *cluster) containerSays(pod *corev1.Pod, s *corev1.ContainerStatus) Citation {
+	ended, _ := lastExit(s)
+	logged := c.remark("Container", pod.Name+"/"+s.Name, cmp.Or(s.State.Running, &corev1.ContainerStateRunning{}).StartedAt.Time)
+	if said := exitMessage(ended); said != "" && (s.State.Running == nil || logged.Text == "" && ended.ExitCode != 0) {
+		return c.cite(SourcePods, "%s", said)
+	}
+	return logged
 }
 
 // exitReasons gives one finding for each reason why etcd exits, whether or not it has a sign.
@@ -233,7 +265,7 @@ func waitingContainers(c *cluster) (found []Finding) {
 		}
 		if s.State.Running != nil {
 			f.Message, f.Remedy = what+" has not finished", c.logsOf(pod.Spec.NodeName, s.Name)
-			if said := c.remark("Container", pod.Name+"/"+s.Name, s.State.Running.StartedAt.Time); said.Text != "" {
+			if said := c.containerSays(pod, s); said.Text != "" {
 				f.Message, f.Evidence = f.Message+": "+quote(said.Text), append(f.Evidence, said)
 			}
 		} else if strings.Contains(waiting.Reason, "Image") {

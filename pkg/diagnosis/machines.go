@@ -93,7 +93,7 @@ func (c *cluster) followHook(m *facts.Machine) *Wait {
 		return c.followMachineSet().behind("no replacement exists")
 	}
 	next := cmp.Or(c.followDownVoter(node), c.followOperator(Leave, node), c.followRollout())
-	return cmp.Or(next.behind(link), endsAt(link, readOperatorLog+keepHook))
+	return cmp.Or(next.behind(link), c.endsAtOperator(link, node, readOperatorLog+keepHook))
 }
 
 func (c *cluster) followMachineSet() *Wait {

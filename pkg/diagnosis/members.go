@@ -428,7 +428,7 @@ func memberCount(c *cluster) []Finding {
 		Evidence: []Citation{c.cite(SourceMemberList, "the voting members are %s", and(voters))},
 		Remedy:   "drain no control-plane node. Add one, or find out why one that exists has no member",
 	}
-	if c.Restoring {
+	if c.Restoring && !slices.ContainsFunc(c.Nodes, c.lacksMachine) {
 		f.Remedy = "wait: the members of the restored cluster join by themselves"
 	}
 	return []Finding{f}

@@ -309,6 +309,9 @@ func (c *cluster) restart(pod *corev1.Pod, s *corev1.ContainerStatus) Finding {
 	}
 	if now {
 		f.Severity = Warning
+		if said := c.containerSays(pod, s).Text; said != "" {
+			f.Message += ": " + quote(said)
+		}
 	} else if !c.current(at) {
 		f.Message, f.Remedy = "in the past: "+f.Message, noActionNow
 	}
@@ -318,6 +321,6 @@ func (c *cluster) restart(pod *corev1.Pod, s *corev1.ContainerStatus) Finding {
 	if exit.Reason != "" {
 		times += fmt.Sprintf(" (%s, exit code %d)", exit.Reason, exit.ExitCode)
 	}
-	f.Evidence = []Citation{c.cite(SourcePods, "%s", words(": ", pod.Name, times, lastLine(exit)))}
+	f.Evidence = []Citation{c.cite(SourcePods, "%s", words(": ", pod.Name, times, exitMessage(exit)))}
 	return f
 }

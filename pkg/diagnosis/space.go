@@ -97,10 +97,7 @@ func (c *cluster) quota(node string) int64 {
 			}
 		}
 	}
-	if c.Etcd != nil {
-		return max(int64(c.Etcd.Spec.BackendQuotaGiB)<<30, defaultQuota)
-	}
-	return defaultQuota
+	return max(int64(c.Etcd.Spec.BackendQuotaGiB)<<30, defaultQuota)
 }
 
 // Percent returns how much of its quota the database has.

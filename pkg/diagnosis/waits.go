@@ -26,6 +26,7 @@ const (
 	upgradeTimeout = 3 * time.Hour
 	upgradeLink    = "upgrade unfinished"
 	fixUpgrade     = "let the upgrade go on, and fix what this reports; see `oc adm upgrade` and `oc get co,mcp`"
+	startOperator  = "get the operator running first"
 	// onlySymptoms are the findings that a chain passes on its way to a cause.
 	onlySymptoms = "MemberDown NodeNotReady LearnerStuck TooFewMembers TooManyControlPlaneNodes CrashLoop Restarted " +
 		"EtcdCondition ClusterOperatorCondition"
@@ -38,7 +39,7 @@ func deletingLink(machine string) string { return "Machine " + machine + " Delet
 // endsAt returns the last link of a chain, with the first of the quotes that has a text.
 func endsAt(link, remedy string, quotes ...Citation) *Wait {
 	said := facts.First(quotes, func(q Citation) bool { return q.Text != "" })
-	said.Text = shorten(strings.Join(strings.Fields(said.Text), " "), maxQuote)
+	said.Text = shorten(oneLine(said.Text), maxQuote)
 	return &Wait{Chain: []string{link}, Remedy: remedy, Quote: said}
 }
 
@@ -110,7 +111,7 @@ func (c *cluster) waits() (all []Wait) {
 	for _, n := range c.Nodes {
 		// With enough voters, a node may stay a spare.
 		wanted := len(c.voters()) < c.desired() || c.OperatorWaits[Change{Join, n.Name}] != "" || c.notReady(n.Name) != nil || c.followTransfer(n.Name) != nil
-		if c.listed && wanted && !c.hostsVoter(n.Name) && !c.replaced(n.Name) && (!c.Restoring || c.followTransfer(n.Name) != nil) {
+		if c.listed && wanted && !c.hostsVoter(n.Name) && !c.replaced(n.Name) && (!c.Restoring || c.lacksMachine(n) || c.followTransfer(n.Name) != nil) {
 			add(c.followJoin(n.Name), c.learnsSince(cmp.Or(c.memberOn(n.Name), &member{node: n.Name})), restartTimeout)
 		}
 	}
@@ -124,6 +125,7 @@ func (c *cluster) waits() (all []Wait) {
 		}
 		add(w, refused.LastTransitionTime.Time, restartTimeout)
 	}
+	add(c.followOperatorPod(), time.Time{}, 0)
 	// A pool that cannot render its configuration updates no node.
 	if pool := c.remark("MachineConfigPool", "master", c.At); len(all) == 0 && pool.Text != "" && pool.Text != Paused {
 		add(endsAt("MachineConfigPool master is degraded", "fix what it reports: `oc describe mcp master`", pool), time.Time{}, 0)
@@ -290,6 +292,9 @@ func (c *cluster) followHost(node string) (w *Wait) {
 		w = endsAt("etcd on "+node+" exits", "act on that message", Citation{c.logOf(node).File, fatal.Text})
 	case !c.works(node) && c.podSays(pod).Text != "":
 		w = endsAt("its etcd pod is not ready", "see `oc describe pod -n openshift-etcd "+argument(pod.Name)+"`", c.podSays(pod))
+	case pod.Name == "" && c.read(SourcePods) && c.node(node) != nil && c.fails(node) && !c.excused(node) && c.hostsVoter(node):
+		w = cmp.Or(c.followInstaller(node), endsAt("its Node has no etcd pod",
+			c.fill("check that its host has /etc/kubernetes/manifests/etcd-pod.yaml, and "+readKubeletLog, node)))
 	default:
 		return nil
 	}
@@ -299,10 +304,11 @@ func (c *cluster) followHost(node string) (w *Wait) {
 
 // podSays returns a pod's own words on why it does not run.
 func (c *cluster) podSays(pod *corev1.Pod) Citation {
-	said := pod.Status.Message
+	scheduled := facts.First(pod.Status.Conditions, func(k corev1.PodCondition) bool { return k.Type == corev1.PodScheduled })
+	said := cmp.Or(pod.Status.Message, scheduled.Message)
 	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		if ended, _ := lastExit(&s); ended.ExitCode != 0 && s.State.Running == nil {
-			said = cmp.Or(said, lastLine(ended), fatalLine(ended.Message))
+			said = cmp.Or(said, c.containerSays(pod, &s).Text)
 		}
 		if s.State.Waiting != nil {
 			said = cmp.Or(said, s.State.Waiting.Message)
@@ -316,23 +322,13 @@ func (c *cluster) podSays(pod *corev1.Pod) Citation {
 	return c.cite(SourcePods, "%s", said)
 }
 
-var klogFatal = regexp.MustCompile(`\bF\d{4} [\d:.]+ +\d+ \S+\] (.*)`)
-
-// fatalLine returns why an installer has exited, from the end of its log; empty if that does not say.
-func fatalLine(log string) string {
-	if match := klogFatal.FindStringSubmatch(log); match != nil {
-		return match[1]
-	}
-	return ""
-}
-
 // followOperator says why the operator does not make a change; nil if it does not say.
 func (c *cluster) followOperator(change, node string) *Wait {
 	said := cmp.Or(c.OperatorWaits[Change{change, node}], c.OperatorWaits[Change{change, ""}])
 	switch {
 	case c.OperatorAway:
-		return endsAt("it needs the operator", "get the operator running first")
-	case c.Etcd != nil && among("Unmanaged Removed", string(c.Etcd.Spec.ManagementState)):
+		return cmp.Or(c.followOperatorPod().behind("it needs the operator"), endsAt("it needs the operator", startOperator))
+	case among("Unmanaged Removed", string(c.Etcd.Spec.ManagementState)):
 		return endsAt("the operator is "+string(c.Etcd.Spec.ManagementState), "set spec.managementState of the etcd resource to Managed")
 	case c.outdatesOperator():
 		return nil
@@ -354,6 +350,35 @@ func (c *cluster) followOperator(change, node string) *Wait {
 	return nil
 }
 
+// followOperatorPod quotes why the operator does not run; nil if it does, or if its pods do not say.
+func (c *cluster) followOperatorPod() *Wait {
+	for _, pod := range c.OperatorPods {
+		if said := c.podSays(&pod).Text; said != "" && c.OperatorAway {
+			return endsAt("pod "+pod.Name, startOperator, Citation{"pods of openshift-etcd-operator", said})
+		}
+	}
+	return nil
+}
+
+// endsAtOperator ends a chain for which no object has a reason, with the operator's newest error about the node.
+func (c *cluster) endsAtOperator(link, node, remedy string) *Wait {
+	machine, _ := c.machineOf(node)
+	about := append(addresses(cmp.Or(c.node(node), &corev1.Node{})), node, machine)
+	if line := facts.Find(c.Remarks, func(r Remark) bool {
+		// The operator also logs each change of its conditions.
+		return r.Object == "Operator" && c.current(r.At) && mentions(r.Text, about...) && !strings.Contains(r.Text, "clusteroperator/")
+	}); line != nil {
+		return endsAt("the operator's log", remedy, Citation{line.File, line.Text}).behind(link)
+	}
+	return endsAt(link, remedy)
+}
+
+// lacksMachine reports whether a Ready node cannot join, because both operators add only a node that has a Machine.
+func (c *cluster) lacksMachine(n corev1.Node) bool {
+	machine, ambiguous := c.known.MachineOfNode(c.knownNode(n.Name))
+	return c.known.MachineAPI.Holds() && machine == nil && !ambiguous && c.listed && c.memberOn(n.Name) == nil && c.notReady(n.Name) == nil
+}
+
 // followJoin follows a node that has no voter yet.
 func (c *cluster) followJoin(node string) *Wait {
 	link := "node " + node + " has no member"
@@ -368,8 +393,12 @@ func (c *cluster) followJoin(node string) *Wait {
 	if c.waitsToBeAdded(node) && c.exitOf(node) == nil {
 		host = cmp.Or(c.followDownVoter(node), c.followOperator(Join, node), host)
 	}
+	if n := c.node(node); n != nil && c.lacksMachine(*n) {
+		why := reason.Finding{Reason: reason.NodeHasNoMachine, Subject: node}
+		host = endsAt(why.Message(), why.Unblock())
+	}
 	w := cmp.Or(cmp.Or(c.followTransfer(node), host, c.followInstaller(node), c.followDownVoter(node), c.followOperator(Join, node)).behind(link),
-		endsAt(link, readOperatorLog))
+		c.endsAtOperator(link, node, readOperatorLog))
 	w.node = cmp.Or(w.node, node)
 	return w
 }
@@ -396,7 +425,7 @@ func (c *cluster) followTransfer(node string) *Wait {
 
 // followInstaller quotes why the latest revision is not installed on a node; nil if nothing says so.
 func (c *cluster) followInstaller(node string) *Wait {
-	status := cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status
+	status := c.Etcd.Status
 	s := facts.First(status.NodeStatuses, func(s operatorv1.NodeStatus) bool { return s.NodeName == node })
 	// This operator gives a node without a voter the latest revision, and sets no target for it.
 	prefix := fmt.Sprintf("installer-%d-", cmp.Or(s.TargetRevision, status.LatestAvailableRevision))
@@ -423,7 +452,7 @@ func (c *cluster) followInstaller(node string) *Wait {
 
 // followRollout follows the latest revision to the node that takes it next; nil if all have it.
 func (c *cluster) followRollout() *Wait {
-	status := cmp.Or(c.Etcd, &operatorv1.Etcd{}).Status
+	status := c.Etcd.Status
 	s := cmp.Or(
 		facts.Find(status.NodeStatuses, func(s operatorv1.NodeStatus) bool {
 			return max(s.TargetRevision, s.LastFailedRevision) > s.CurrentRevision
@@ -439,12 +468,12 @@ func (c *cluster) followRollout() *Wait {
 	}
 	return cmp.Or(cmp.Or(c.followTransfer(node), c.followHost(node), c.followInstaller(node),
 		c.followDownVoter(node), c.followOperator(Install, node)).behind(link),
-		endsAt(link, readOperatorLog))
+		c.endsAtOperator(link, node, readOperatorLog))
 }
 
 // versionCondition returns a condition of the ClusterVersion if it has a status.
 func (c *cluster) versionCondition(kind, status string) configv1.ClusterOperatorStatusCondition {
-	return facts.First(cmp.Or(c.ClusterVersion, &configv1.ClusterVersion{}).Status.Conditions, func(k configv1.ClusterOperatorStatusCondition) bool {
+	return facts.First(c.ClusterVersion.Status.Conditions, func(k configv1.ClusterOperatorStatusCondition) bool {
 		return string(k.Type) == kind && string(k.Status) == status
 	})
 }
@@ -473,6 +502,17 @@ func (c *cluster) followUpgrade() *Wait {
 		}
 	}
 	w = cmp.Or(w.behind(upgradeLink), endsAt(upgradeLink, fixUpgrade, Citation{"ClusterVersion", said}))
+	// Pools and operators only pass on the error of a node that they name.
+	for _, n := range c.Nodes {
+		own := c.followUpdate(&n)
+		if !observe.IsUpdating(&n) {
+			own = c.followHost(n.Name).behind("node " + n.Name)
+		}
+		if own != nil && w.Remedy == fixUpgrade && mentions(w.Quote.Text, n.Name) && (own.Overdue || c.notReady(n.Name) != nil) {
+			own.Chain = append(w.Chain, own.Chain...)
+			w = own
+		}
+	}
 	w.Overdue = failing != ""
 	return w
 }

@@ -38,7 +38,7 @@ func Inspect(g *mustgather.Gathered) *Inspection {
 	observeWith(g.Etcd)
 	reading := i.readPublished(g)
 	i.Away = i.OperatorAway(g, i.Published)
-	evidence.OperatorAway = i.Away != nil
+	evidence.OperatorAway, evidence.OperatorPods = i.Away != nil, g.OperatorPods.Items
 	// Files without the etcd resource do not show whether the operator was stopped or rolled back.
 	i.Current = i.Published != nil && i.Away == nil && !StoppedIn(&g.Objects) && len(i.Contradicts(i.Published)) == 0 &&
 		(g.Objects.Etcd.Exists.Holds() || !g.Began.IsZero())

@@ -1,9 +1,11 @@
 package explain
 
 import (
+	"slices"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 )
 
 // Restore says how far a restored cluster has grown back (rule R17.9).
@@ -46,12 +48,18 @@ func (e *Explanation) growsBack() bool {
 	return e.Restore != nil && e.Restore.GrowsBack
 }
 
+// waitsForMachine reports whether a chain ends at a node that has no Machine, and so does not join by itself.
+func (e *Explanation) waitsForMachine() bool {
+	create := reason.Finding{Reason: reason.NodeHasNoMachine}.Unblock()
+	return e.Diagnosis != nil && slices.ContainsFunc(e.Diagnosis.Waits, func(w diagnosis.Wait) bool { return w.Remedy == create })
+}
+
 func (p *page) restore(e *Explanation) {
 	if e.Restore == nil {
 		return
 	}
 	p.say("RESTORE  ", e.Restore.Finding.String())
-	if e.growsBack() {
+	if e.growsBack() && !e.waitsForMachine() {
 		p.say("         ", remedy(waitForRestore))
 	}
 }

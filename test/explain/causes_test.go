@@ -2,11 +2,14 @@ package explain
 
 import (
 	"fmt"
+	"path"
 	"strings"
 	"testing"
 	"time"
 
 	ft "github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 // begins checks the first line of the short text, and returns all of it. A part that begins with "!" must be absent.
@@ -48,6 +51,88 @@ func TestAnInitContainerThatHangsIsQuoted(t *testing.T) {
 
 	withFile(pods+"etcd-node-d/copy/copy/logs/current.log", "TIME error at first\nTIME cannot lock the directory\nTIME + sleep 5")(g)
 	g.begins("cannot lock the directory")
+
+	g.remove(pods + "etcd-node-d")
+	g.replace(pods+"d/d.yaml", "name: copy,", "name: copy, lastState: {terminated: {exitCode: 1, message: no such user}},")
+	g.begins(`has not finished: "no such user"`)
+}
+
+func TestAContainerThatCrashesIsQuoted(t *testing.T) {
+	const klog = "0101 01:00:00.0 1 a.go:1] "
+	for _, log := range []string{
+		"starting\nthe cause\n",
+		"I" + klog + "starting\nE" + klog + "the cause",
+		"F" + klog + "the cause\ngoroutine 1 [running]:\n\t/a.go:1 +0x1",
+		"panic: the cause\n\ngoroutine 1 [running]:\n\t/a.go:1 +0x1",
+		`{"level":"fatal","msg":"it failed","error":"the cause","stacktrace":"a.go:1"}`,
+		"W" + klog + "Error getting pods: the cause\nF" + klog + "failed to copy: timed out waiting for the condition",
+	} {
+		crashes := fmt.Sprintf(`status: {containerStatuses: [{name: c, state: {waiting: {reason: CrashLoopBackOff, message: back-off}},
+ lastState: {terminated: {exitCode: 1, message: %q}}}]}}`, log)
+		changes := map[string]func(*gather){
+			"container c of pod etcd-x": withFile("namespaces/openshift-etcd/pods/x/x.yaml",
+				"{metadata: {name: etcd-x, labels: {app: etcd}}, spec: {nodeName: node-b}, "+crashes),
+			"no operator runs; pod op": withFile("namespaces/openshift-etcd-operator/core/pods.yaml",
+				"{kind: PodList, items: [{metadata: {name: op, labels: {app: etcd-operator}}, "+crashes+"]}"),
+			"NodeInstallerDegraded": degraded("NodeInstallerDegraded: installer: " + strings.Repeat("flags ", 50) + "\n" + log),
+		}
+		for want, change := range changes {
+			g := stockGather(t)
+			change(g)
+			g.begins(want, `the cause"`)
+		}
+	}
+}
+
+func TestAnOperatorThatIsNotScheduledIsQuoted(t *testing.T) {
+	g := stockGather(t, ft.Deleting(ft.C), ft.Voter(ft.D))
+	withFile("namespaces/openshift-etcd-operator/core/pods.yaml", `{kind: PodList, items: [{metadata: {name: op, labels: {app: etcd-operator}},
+ status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", message: no node fits}]}}]}`)(g)
+	g.begins(`it needs the operator -> pod op: "no node fits"`)
+}
+
+func TestAnUpgradeDoesNotRepeatTheErrorOfANode(t *testing.T) {
+	const why = "some unit has failed"
+	notReady := func(g *gather) {
+		g.replace(nodesAt+"b.yaml", "\"True\"\n    type: Ready", "Unknown\n    type: Ready\n    message: "+why)
+	}
+	for _, test := range []struct {
+		operator, file string
+		node           func(*gather)
+	}{
+		{"machine-config", "cluster-scoped-resources/machineconfiguration.openshift.io/machineconfigpools/master", daemonFails(why)},
+		{"machine-config", configAt + "clusteroperators/machine-config", daemonFails(why)},
+		{"kube-apiserver", configAt + "clusteroperators/kube-apiserver", notReady},
+	} {
+		g := stockGather(t, ft.Unhealthy(ft.B, time.Hour))
+		test.node(g)
+		status(configAt+"clusterversions/version.yaml", `conditions: [{type: Progressing, status: "True", message: waiting on `+test.operator+`}]`)(g)
+		withFile(test.file+".yaml", `{metadata: {name: `+path.Base(test.file)+`},
+ status: {conditions: [{type: Degraded, status: "True", message: 'Node node-b is reporting: `+why+`'}]}}`)(g)
+		g.says("AT RISK", why, "!is reporting", "!upgrade unfinished")
+	}
+}
+
+func TestARestoreDoesNotHideANodeWithoutAMachine(t *testing.T) {
+	for _, hasMachine := range []bool{true, false} {
+		edits := []ft.Edit{ft.MemberGone(ft.C)}
+		if !hasMachine {
+			edits = append(edits, ft.MachineGone(ft.C))
+		}
+		g, s := ourGather(t, edits...), ft.New(edits...)
+		data, err := observe.NewRestore(s.ClusterID, etcdclient.Restore{Source: "a.db"}).After(&s).Data()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for key, value := range data {
+			g.addConfigMap(observe.RestoreConfigMap, key, value)
+		}
+		if hasMachine {
+			g.says("AT RISK", "RESTORE", "no need to act", "!has no Machine")
+		} else {
+			g.says("AT RISK: node node-c has no member", "RESTORE", "node-c has no Machine", "create a Machine", "!join by themselves")
+		}
+	}
 }
 
 func TestElectionsAmongSlowRequestsPointAtTheHost(t *testing.T) {

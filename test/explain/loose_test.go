@@ -47,12 +47,22 @@ func TestOneFileIsReadByItsContent(t *testing.T) {
 	const slowSync = `{"level":"warn","ts":"TIME","msg":"slow fdatasync","took":"1s","x":"}\"],"}`
 	array := func(entry string) string { return "[" + strings.ReplaceAll(log(entry), "\n", ",") + "{}]" }
 	const notReady = `"metadata":{"name":"n","labels":{"node-role.kubernetes.io/master":""}},"status":{"conditions":[{"type":"Ready"}]}}`
+	initFails := func(state, message string) string {
+		return `kind: Pod
+metadata: {name: etcd-a, namespace: openshift-etcd, labels: {app: etcd}}
+spec: {nodeName: a}
+status: {initContainerStatuses: [{name: setup, restartCount: 5, state: ` + state + `,
+  lastState: {terminated: {exitCode: 1, message: "` + message + `"}}}]}
+`
+	}
 	led := strings.Replace(statusTable, "false", "true", 1)
 	for _, test := range [][2]string{
 		{g.get(clusterOperator), `^AT RISK: EtcdMembersDegraded for node-c`},
 		{g.get(machinesAt + "c.yaml"), `^CANNOT TELL: Machine machine-c Deleting.* -> etcd's hook holds it`},
 		{`{"kind":"Node","metadata":{"name":"n","labels":{"node-role.kubernetes.io/master":""}},` +
 			`"status":{"conditions":[{"type":"Ready","status":"False","message":"why"}]}}`, `Node n is NotReady: "why"`},
+		{initFails(`{running: {}}`, "wrong address"), `container setup .*"wrong address"`},
+		{initFails(`{waiting: {reason: CrashLoopBackOff}}`, "E0101 01:00:00.0 1 a.go:1] wrong address"), `exits: "wrong address"`},
 		{g.get(statusFile), `3 endpoints answer`},
 		{"$ oc get co etcd -o yaml\n---\n" + g.get(clusterOperator) + "[me@host ~]$ ", `^AT RISK: EtcdMembersDegraded for node-c`},
 		{g.get(machinesAt + "c.yaml"), `Deleting since 20\S+Z ->`},
@@ -99,6 +109,9 @@ func TestOneFileIsReadByItsContent(t *testing.T) {
 		{"", `it is empty;`},
 		{"hello\n", `it is text with no line of etcd;`},
 		{"NAME   VERSION\netcd   4.21.0\n", `oc without -o yaml`},
+		{"Jan 01 00:59:00 a kubenswrapper[7]: E0101 00:59:00.0 7 run.go:1] no config\n", `it is the kubelet's journal, which is read only in a sosreport`},
+		{"Jan 01 00:59:00.123456 a systemd[1]: Starting Kubernetes Kubelet...\n", `it is the kubelet's journal`},
+		{`{"MESSAGE":"E0101 00:59:00.0 7 run.go:1] no config","_SYSTEMD_UNIT":"kubelet.service"}`, `it is the kubelet's journal`},
 		{"%PDF-1.7", `application/pdf`},
 		{"apiVersion: v1\nkind: Service\nmetadata: {name: a}\n", `a Kubernetes Service`},
 		{log("I0101 01:00:00.0 1 a.go:1] hello\n" + `{"level":"warn","ts":"TIME","msg":"retrying of unary invoker failed"}`), `the log of an operator`},

@@ -103,6 +103,10 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 	machineLog := func(text string) func(*gather) {
 		return withFile("namespaces/openshift-machine-api/pods/p/machine-controller/machine-controller/logs/current.log", text)
 	}
+	operatorLog := func(at, text string) func(*gather) {
+		return withFile("namespaces/openshift-etcd-operator/pods/p/etcd-operator/etcd-operator/logs/current.log", at+" E0101 01:00:00.0 1 a.go:1] "+text)
+	}
+	podGone := func(g *gather) { g.replace(podsFile, "app: etcd\n", "app: other\n") }
 	masterPool := func(fields string) func(*gather) {
 		return withFile("cluster-scoped-resources/machineconfiguration.openshift.io/machineconfigpools/master.yaml", "metadata: {name: master}\n"+fields)
 	}
@@ -224,6 +228,14 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		{edits{deleted, ft.NewNode(ft.D)}, changes{retried("{phase: Succeeded}")}, `node-d has no member(;|$)`},
 		{edits{deleted, ft.NewNode(ft.D), ft.HostDead(ft.C, time.Hour)}, changes{givesUp}, `Deleting.* its Node is NotReady`},
 		{edits{deleted, ft.NewNode(ft.D)}, changes{givesUp, degraded("ClusterMemberControllerDegraded: why")}, `node-d has no member -> .*"why"`},
+		{edits{ft.MemberGone(ft.C), ft.MachineGone(ft.C)}, nil, `node-c has no member.* -> node-c has no Machine`},
+		{edits{ft.MemberGone(ft.C), ft.MachineGone(ft.C), ft.NoMachineAPI()}, nil, `^[^>]*$`},
+		{edits{deleted, ft.Learner(ft.D)}, changes{operatorLog("TIME", "not promoting https://192.0.2.13:2380")}, `no vote -> the operator's log: "not promoting`},
+		{edits{deleted, ft.Voter(ft.D)}, changes{operatorLog("TIME", "machine-c stays")}, `hook holds it -> the operator's log: "machine-c stays"`},
+		{edits{deleted, ft.Voter(ft.D)}, changes{operatorLog("TIME", "node-a is odd")}, `hook holds it;`},
+		{edits{deleted, ft.Voter(ft.D)}, changes{operatorLog(longAgo, "node-c stays")}, `hook holds it;`},
+		{successor("Provisioning"), changes{operatorLog("TIME", "machine-d is odd")}, `has no instance;`},
+		{edits{ft.Unhealthy(ft.A, time.Hour)}, changes{podGone}, `node-a is down.* -> its Node has no etcd pod`},
 		{edits{ft.Cordoned(ft.B), closed}, changes{rebooting(0)}, `node-b updating -> etcd's guard budget`},
 		{edits{ft.Cordoned(ft.B), closed}, changes{func(g *gather) {
 			daemonFails(`""`)(g)
@@ -284,6 +296,17 @@ func TestEqualConditionsAreOneFinding(t *testing.T) {
 	g.replace(etcdResource, "conditions:\n", "conditions:\n  - {type: BDegraded, status: 'True', message: it broke}\n")
 	if text, _ := g.run("explain", "--from-dir"); strings.Count(text, "Condition]") != 2 || !strings.Contains(text, "CDegraded for node-b") {
 		t.Error(text)
+	}
+}
+
+func TestWhiteSpaceKeepsNoConditionsApart(t *testing.T) {
+	for _, message := range []string{`it broke\n`, `it\tbroke `, ` it\n  broke\r\n`} {
+		g := stockGather(t)
+		g.replace(etcdResource, "conditions:\n", "conditions:\n  - {type: ADegraded, status: 'True', message: it broke}\n"+
+			`  - {type: BDegraded, status: 'True', message: "`+message+`"}`+"\n")
+		if text, _ := g.run("explain", "--from-dir"); strings.Count(text, "Condition]") != 1 {
+			t.Error(text)
+		}
 	}
 }
 
