@@ -66,8 +66,7 @@ var kinds = [][2]string{
 }
 
 // Kinds returns all codes of findings.
-func Kinds() []Kind {
-	var all []Kind
+func Kinds() (all []Kind) {
 	for _, k := range kinds {
 		all = append(all, Kind{Code: k[0], When: k[1]})
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/conditions"
 )
 
@@ -99,8 +98,7 @@ func (c *cluster) follows(f, cause *Finding) bool {
 	}
 	topic, leadsTo := f.topic(), explains[cause.topic()]
 	exits := slices.ContainsFunc(cause.Members, func(node string) bool {
-		e := facts.Find(c.exits, func(e exit) bool { return e.node == node })
-		return e != nil && e.severity != Info && e.code() == cause.Code
+		return slices.ContainsFunc(c.exits, func(e exit) bool { return e.node == node && e.severity != Info && e.code() == cause.Code })
 	})
 	repeats := f.Subject != "" && cause.Subject == "" && cause.Code == topic
 	switch k := f.from; {

@@ -330,8 +330,7 @@ func (c *cluster) node(name string) *corev1.Node {
 	return cmp.Or(facts.Find(c.Nodes, named), facts.Find(c.OtherNodes, named))
 }
 
-func (c *cluster) nodesAt(address string) []string {
-	var found []string
+func (c *cluster) nodesAt(address string) (found []string) {
 	for _, nodes := range [][]corev1.Node{c.Nodes, c.OtherNodes} {
 		for i := range nodes {
 			if slices.Contains(addresses(&nodes[i]), address) {
@@ -350,8 +349,8 @@ func (c *cluster) knownNode(name string) *facts.Node {
 // machineOf returns the name of the Machine of a node or of its member, if that is known, and whether it is being deleted.
 func (c *cluster) machineOf(node string) (name string, deleting bool) {
 	machine, _ := c.known.MachineOfNode(c.knownNode(node))
-	if i := slices.IndexFunc(c.members, func(m *member) bool { return m.node == node && m.Machine != nil }); i >= 0 {
-		machine = c.members[i].Machine
+	if m := facts.First(c.members, func(m *member) bool { return m.node == node && m.Machine != nil }); m != nil {
+		machine = m.Machine
 	}
 	if machine == nil || node == "" {
 		return "", false
@@ -440,8 +439,7 @@ func (c *cluster) changing() bool {
 	return slices.ContainsFunc(c.Nodes, func(n corev1.Node) bool { return c.plannedWork(n.Name) != "" })
 }
 
-func addresses(n *corev1.Node) []string {
-	var all []string
+func addresses(n *corev1.Node) (all []string) {
 	for _, a := range n.Status.Addresses {
 		// A cleaned gather can have the same placeholder for all addresses.
 		ip, err := netip.ParseAddr(a.Address)
@@ -463,8 +461,7 @@ func argument(name string) string {
 	return name
 }
 
-func names(members []*member) []string {
-	var all []string
+func names(members []*member) (all []string) {
 	for _, m := range members {
 		all = append(all, m.name)
 	}

@@ -260,8 +260,7 @@ func (c *cluster) outdatesOperator() bool {
 	return !c.Stock && (c.lostQuorum() || len(splitBrain(c))+len(revisionsDiffer(c)) > 0)
 }
 
-func badConditions(c *cluster) []Finding {
-	var found []Finding
+func badConditions(c *cluster) (found []Finding) {
 	outdated := c.outdatesOperator()
 	for _, k := range c.conditions {
 		// The links themselves were judged, and either have a finding or are contradicted.

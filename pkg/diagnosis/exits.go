@@ -205,8 +205,7 @@ func (c *cluster) containerSays(pod *corev1.Pod, s *corev1.ContainerStatus) Cita
 }
 
 // exitReasons gives one finding for each reason why etcd exits, whether or not it has a sign.
-func exitReasons(c *cluster) []Finding {
-	var found []Finding
+func exitReasons(c *cluster) (found []Finding) {
 	for _, e := range c.exits {
 		s := signOf(e.text)
 		same := facts.Find(found, func(o Finding) bool { return o.Code == e.code() && o.Severity == e.severity })

@@ -55,8 +55,7 @@ func (c *cluster) contradicts(m, peer *member) string {
 }
 
 // brokenLinks gives one finding for each pair of members that the operator reports.
-func brokenLinks(c *cluster) []Finding {
-	var found []Finding
+func brokenLinks(c *cluster) (found []Finding) {
 	cite := func(l facts.Link) Citation {
 		return c.cite(Source(c.LinksFrom), "%s to %s: %s", c.known.Member(l.From).Label(), c.known.Member(l.To).Label(), l.Error)
 	}
@@ -78,18 +77,22 @@ func brokenLinks(c *cluster) []Finding {
 			f.Message += "; the other direction fails too"
 			f.Evidence = append(f.Evidence, cite(links[back]))
 		}
-		if c.LinksStale {
-			f.Severity, f.Message = Warning, "the operator's last report, which may be out of date, says that "+f.Message
-		}
-		found = append(found, f)
+		found = append(found, c.asReported(f))
 	}
 	return found
 }
 
+// asReported marks a finding that rests on the operator's report, if no operator keeps that current.
+func (c *cluster) asReported(f Finding) Finding {
+	if c.LinksStale {
+		f.Severity, f.Message = Warning, "the operator's last report, which may be out of date, says that "+f.Message
+	}
+	return f
+}
+
 // weakMembers gives a finding for each member that its host has found unable to carry the quorum. The hosts of the
 // stock operator measure nothing, so a report is then left over from before a rollback.
-func weakMembers(c *cluster) []Finding {
-	var found []Finding
+func weakMembers(c *cluster) (found []Finding) {
 	for _, m := range c.members {
 		if m.weakness == "" || c.Stock {
 			continue
@@ -99,10 +102,7 @@ func weakMembers(c *cluster) []Finding {
 			Code: memberWeak, Severity: Critical, Members: []string{m.name}, Message: about.Message(), Remedy: about.Unblock(),
 			Evidence: []Citation{c.cite("the host's measurements", "%s: %s", m.name, m.weakness)},
 		}
-		if c.LinksStale {
-			f.Severity, f.Message = Warning, "the operator's last report, which may be out of date, says that "+f.Message
-		}
-		found = append(found, f)
+		found = append(found, c.asReported(f))
 	}
 	return found
 }

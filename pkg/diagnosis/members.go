@@ -70,8 +70,7 @@ var alarmText = regexp.MustCompile(`(?:memberID:(\d+) +)?alarm:(NOSPACE|CORRUPT)
 var activeAlarms = regexp.MustCompile(`(Active Alarm\(s\):|ALARM |alarm raised).*|alarm \w+ raised`)
 
 // alarmsIn returns the alarms that an error text of etcd or etcdctl names. MemberID is 0 if it does not say whose.
-func alarmsIn(text string) []Alarm {
-	var found []Alarm
+func alarmsIn(text string) (found []Alarm) {
 	for _, match := range alarmText.FindAllStringSubmatch(text, -1) {
 		id, _ := strconv.ParseUint(match[1], 10, 64)
 		found = append(found, Alarm{MemberID: id, Kind: match[2]})
@@ -287,8 +286,7 @@ func quorumLost(c *cluster) []Finding {
 	return []Finding{f}
 }
 
-func (c *cluster) whyDown(m *member) []Citation {
-	var why []Citation
+func (c *cluster) whyDown(m *member) (why []Citation) {
 	if m.probe.Served.Fails() {
 		why = append(why, c.cite(SourceHealth, "%s", words(": ", m.name, m.probe.Error)))
 	}
@@ -449,8 +447,7 @@ func (c *cluster) learnsSince(m *member) time.Time {
 	return facts.First(all, func(t time.Time) bool { return !t.IsZero() })
 }
 
-func learners(c *cluster) []Finding {
-	var found []Finding
+func learners(c *cluster) (found []Finding) {
 	for _, m := range c.members {
 		if !m.Learner || m.falseVoter {
 			continue

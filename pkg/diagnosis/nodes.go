@@ -13,8 +13,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 )
 
-func duplicateNames(c *cluster) []Finding {
-	var found []Finding
+func duplicateNames(c *cluster) (found []Finding) {
 	for _, m := range c.members {
 		same := slices.DeleteFunc(slices.Clone(c.members), func(o *member) bool { return o.Name != m.Name })
 		if m.Name == "" || len(same) < 2 || same[0] != m {
@@ -33,16 +32,13 @@ func duplicateNames(c *cluster) []Finding {
 	return found
 }
 
-func duplicateAddresses(c *cluster) []Finding {
-	var found []Finding
-	seen := map[string]bool{}
+func duplicateAddresses(c *cluster) (found []Finding) {
 	for i := range c.Nodes {
 		for _, address := range addresses(&c.Nodes[i]) {
 			owners := c.nodesAt(address)
-			if len(owners) < 2 || seen[address] {
+			if len(owners) < 2 || slices.ContainsFunc(c.Nodes[:i], func(n corev1.Node) bool { return slices.Contains(owners, n.Name) }) {
 				continue
 			}
-			seen[address] = true
 			found = append(found, Finding{
 				Code: "DuplicateNodeAddress", Severity: Warning, Members: owners,
 				Message:  "Nodes " + and(owners) + " have the same address, " + address,
@@ -55,8 +51,7 @@ func duplicateAddresses(c *cluster) []Finding {
 }
 
 // movedAddresses finds members whose peer address is not one of their Node.
-func movedAddresses(c *cluster) []Finding {
-	var found []Finding
+func movedAddresses(c *cluster) (found []Finding) {
 	for _, m := range c.members {
 		if m.Name == "" || m.Name == "etcd-bootstrap" || len(m.PeerURLs) == 0 || !c.read(SourceNodes) {
 			continue
@@ -156,8 +151,7 @@ func checkNode(node string) string {
 	return "check the host and its kubelet: `oc describe node " + argument(node) + "`"
 }
 
-func nodeConditions(c *cluster) []Finding {
-	var found []Finding
+func nodeConditions(c *cluster) (found []Finding) {
 	pressures := []corev1.NodeConditionType{corev1.NodeDiskPressure, corev1.NodeMemoryPressure, corev1.NodePIDPressure}
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
@@ -256,8 +250,7 @@ func (c *cluster) removed(node string) bool {
 }
 
 // restarts gives one finding for each pod, about its worst container. A reboot restarts every container once.
-func restarts(c *cluster) []Finding {
-	var found []Finding
+func restarts(c *cluster) (found []Finding) {
 	for _, pod := range c.etcdPods() {
 		var worst Finding
 		node := pod.Spec.NodeName

@@ -10,12 +10,3 @@ func (b *builder) holds() (all []Hold) {
 	}
 	return all
 }
-
-func (p *page) holds(e *Explanation) {
-	for _, h := range e.Holds {
-		p.say("HOLD     ", h.Finding.String())
-		if what := remedy(h.Unblock); what != "" {
-			p.say("         ", what)
-		}
-	}
-}

@@ -75,6 +75,14 @@ func remedy(unblock string) string {
 	return "to unblock: " + unblock
 }
 
+// advise writes a finding, and below it the remedy if there is one.
+func (p *page) advise(label string, f Finding, unblock string) {
+	p.say(label, f.String())
+	if what := remedy(unblock); what != "" {
+		p.say("         ", what)
+	}
+}
+
 // Text returns the whole document for people.
 func (e *Explanation) Text() string {
 	p := &page{}
@@ -200,17 +208,17 @@ func (p *page) headline(e *Explanation) {
 		label = "WOULD    "
 	}
 	if q := e.Quorum; !q.Held.Holds() && (e.Facts.MembersKnown || e.Source == SourceLive) {
-		p.say("QUORUM   ", q.Finding.String())
-		p.say("         ", remedy(q.Unblock))
+		p.advise("QUORUM   ", q.Finding, q.Unblock)
 	}
 	p.restore(e)
-	p.holds(e)
+	for _, h := range e.Holds {
+		p.advise("HOLD     ", h.Finding, h.Unblock)
+	}
 	if !e.growsBack() {
 		p.changes(e, label)
 	}
 	for _, u := range e.Urgent {
-		p.say("ALSO     ", u.Finding.String())
-		p.say("         ", remedy(u.Unblock))
+		p.advise("ALSO     ", u.Finding, u.Unblock)
 	}
 }
 
@@ -227,10 +235,7 @@ func (p *page) changes(e *Explanation, label string) {
 	}
 	switch {
 	case m.Action == "Wait" && m.Reason != string(reason.MembershipAsExpected):
-		p.say(waiting, m.Finding.String())
-		if what := remedy(m.Unblock); what != "" {
-			p.say("         ", what)
-		}
+		p.advise(waiting, m.Finding, m.Unblock)
 	case m.Action == "Wait" && !next:
 		p.say("NOTHING  ", m.Finding.String())
 	case m.Action == "Wait":
@@ -249,27 +254,24 @@ func (p *page) changes(e *Explanation, label string) {
 }
 
 // whyStopped says why the operator writes nothing, if that is so.
-func (p *page) whyStopped(e *Explanation) (stopped bool) {
-	stopped = e.NotRunning() != ""
+func (p *page) whyStopped(e *Explanation) bool {
 	switch state := e.Facts.ManagementState; {
 	case e.OperatorUnknown:
-		stopped = true
 		p.say("UNKNOWN  ", "neither the etcd resource nor an etcd pod was read, so it is not known which operator runs this cluster. "+
 			"The rest is what this operator would do and advise")
 	case e.StockOperator:
-		stopped = true
 		p.say("STOCK    ", "as far as can be seen, the stock operator runs this cluster. "+
 			"The rest is what this operator would do and advise after a takeover")
 	case state == "":
-		stopped = true
 		p.say("UNKNOWN  ", "the etcd resource was not read, or is missing, so the operator changes nothing. "+
 			"The rest shows what it would do if it is Managed and no install is running [R9.5 R10.1]")
 	case Stopped(operatorv1.ManagementState(state)):
-		stopped = true
 		p.say("STOPPED  ", "spec.managementState of the etcd resource is "+string(state)+": the operator changes nothing; the rest shows what it would do otherwise [R9.5]")
 		p.say("         ", "to unblock: set spec.managementState of etcds.operator.openshift.io/cluster to Managed")
+	default:
+		return e.NotRunning() != ""
 	}
-	return stopped
+	return true
 }
 
 // nextSteps says what the operator changes next, and which Machines it no longer holds.
