@@ -302,7 +302,8 @@ func (c *cluster) restart(pod *corev1.Pod, s *corev1.ContainerStatus) Finding {
 	}
 	if now {
 		f.Severity = Warning
-		if said := c.containerSays(pod, s).Text; said != "" {
+		// Why etcd itself is down has a finding of its own.
+		if said := c.containerSays(pod, s).Text; said != "" && c.exitOf(pod.Spec.NodeName) == nil {
 			f.Message += ": " + quote(said)
 		}
 	} else if !c.current(at) {

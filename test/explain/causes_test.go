@@ -84,6 +84,14 @@ func TestAContainerThatCrashesIsQuoted(t *testing.T) {
 	}
 }
 
+func TestACrashLoopDoesNotRepeatWhyEtcdExits(t *testing.T) {
+	g := stockGather(t, ft.Unhealthy(ft.A, time.Hour))
+	g.replace(podsFile, "app: etcd\n", "app: other\n")
+	withFile("namespaces/openshift-etcd/pods/x/x.yaml", `{metadata: {name: etcd-x, labels: {app: etcd}}, spec: {nodeName: node-a}, status: {
+ containerStatuses: [{name: etcd, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, message: why}}}]}}`)(g)
+	g.says("AT RISK", `exits: "why"`, "keeps crashing [CrashLoop]")
+}
+
 func TestAnOperatorThatIsNotScheduledIsQuoted(t *testing.T) {
 	g := stockGather(t, ft.Deleting(ft.C), ft.Voter(ft.D))
 	withFile("namespaces/openshift-etcd-operator/core/pods.yaml", `{kind: PodList, items: [{metadata: {name: op, labels: {app: etcd-operator}},
