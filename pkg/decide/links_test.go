@@ -80,6 +80,14 @@ func TestLeadershipLeavesABrokenLink(t *testing.T) {
 	}
 }
 
+func TestLeadershipDoesNotMoveToTheVoterThatIsBeingRemoved(t *testing.T) {
+	const a, b, c, d = world.A, world.B, world.C, world.D
+	got := decide.About(world.New(world.Voter(d), world.Deleting(b), world.Cut(a, c)))
+	if got.Membership.Member != b.ID() || !got.Membership.Permit.Granted() || got.Leader.To != d.ID() {
+		t.Errorf("leadership moves to %s beside %+v", got.Leader.To, got.Membership)
+	}
+}
+
 // R5.5
 func TestTheRestartAtANewAddressIsAnInstall(t *testing.T) {
 	const a, b, c = world.A, world.B, world.C

@@ -110,11 +110,17 @@ func successorWithout(v *facts.View, leader *facts.HostedMember, faulty func(*fa
 	}
 	for _, m := range gate.Successors(v, leader) {
 		// A restart elsewhere is not waited for: that member may need a leader which it reaches in order to finish.
-		if !faulty(m) && (v.Planned() == "" || m.NodeName != v.Planned()) {
+		if !faulty(m) && (v.Planned() == "" || m.NodeName != v.Planned()) && !mayBeRemoved(v, m) {
 			return m
 		}
 	}
 	return nil
+}
+
+// mayBeRemoved reports whether the same pass may remove a voter. That removal would be judged as a follower's.
+func mayBeRemoved(v *facts.View, m *facts.HostedMember) bool {
+	permit, _ := gate.Ask(v, gate.Removal, m)
+	return m.Leaves() && permit.Granted()
 }
 
 // fasterThan returns the voters whose disks are known not to be slow, and to be much faster than the leader's. The
