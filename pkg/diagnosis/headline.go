@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"regexp"
 	"slices"
@@ -14,9 +15,11 @@ import (
 // maxHeadline bounds the first line, and minQuote is how much of it a quotation keeps.
 const maxHeadline, minQuote = 160, 60
 
-// needless matches what a reader can do without: most of a hash, the domain of a host, and what clouds, gRPC and drains add.
-var needless = regexp.MustCompile(`([0-9a-f]{6})[0-9a-f]{26,}|(-\d+)(?:\.[a-z][a-z0-9-]*){2,}\b|` +
-	`(?i:,? (?:status code: \d+, )?request ?id: [\w-]+)|rpc error: code = \w+ desc = |\(will retry after \w+\): | ?: exit status 1\b`)
+// longName matches a hash or a host with its domain, and captures as much as a reader needs.
+var longName = regexp.MustCompile(`([0-9a-f]{6})[0-9a-f]{26,}|(-\d+)(?:\.[a-z][a-z0-9-]*){2,}\b`)
+
+// needless matches what clouds, gRPC and drains add to an error.
+var needless = regexp.MustCompile(`(?i:,? (?:status code: \d+, )?request ?id: [\w-]+)|rpc error: code = \w+ desc = |\(will retry after \w+\): | ?: exit status 1\b`)
 
 // clusterPrefix matches what the names of a cluster's Machines, and often of its nodes, begin with.
 var clusterPrefix = regexp.MustCompile(` ([a-z0-9-]{6,}-)(?:master|control-plane)-`)
@@ -27,7 +30,7 @@ func (r *Report) Headline() string {
 	line := facts.Printable(r.Verdict.String()+": "+r.Summary, math.MaxInt, "")
 	excess := func() int { return utf8.RuneCountInString(line) - maxHeadline }
 	if excess() > 0 {
-		line = needless.ReplaceAllString(line, "$1$2")
+		line = longName.ReplaceAllString(needless.ReplaceAllString(line, ""), "$1$2...")
 	}
 	for excess() > 0 {
 		lead, quoted, _ := strings.Cut(line, `"`)
@@ -59,15 +62,20 @@ func (c *cluster) withChain(r *Report) string {
 	if len(r.Waits) == 0 || r.Verdict == Down {
 		return r.Summary
 	}
-	w := r.Waits[0]
+	w := r.MergedWaits()[0]
+	operation, _, _ := strings.Cut(w.String(), " -> ")
+	chain := andMore(operation, len(w.Also)) + w.String()[len(operation):]
 	if r.Verdict != AtRisk {
-		return w.String() + "; " + r.Summary
+		return chain + "; " + r.Summary
 	}
 	first, risk := r.Findings[0], ""
 	if len(c.voters(fails)) > 0 && c.spareVoters() < 1 && !c.askedOnlyOne() {
 		risk = "one more failure loses quorum"
 	}
 	same := slices.Contains(first.Members, w.node)
+	if len(w.Also) == 0 && (same || slices.Contains(w.Chain, first.Message)) {
+		chain = andMore(chain, likeFirst(r.Findings))
+	}
 	replaced := facts.First(first.Members, func(node string) bool {
 		machine, _ := c.machineOf(node)
 		return c.fails(node) && w.Chain[0] == deletingLink(machine)
@@ -75,14 +83,14 @@ func (c *cluster) withChain(r *Report) string {
 	switch symptom := among(onlySymptoms, first.topic()); {
 	case len(w.Chain) == 1 && w.Quote.Text == "":
 	case symptom && replaced != "":
-		return words("; ", downLink(replaced), w.String(), risk)
+		return words("; ", downLink(replaced), chain, risk)
 	case !w.Overdue && !same && (!symptom || first.Subject != "" || r.Grave()):
 	case same && !symptom && w.Chain[0] == downLink(w.node):
 		// The finding is the cause, and is followed by the member that is down.
 	case same, w.Overdue && symptom && (w.Quote.Text != "" || first.topic() == MemberDown || first.Subject == "") && first.Code != MemberDown:
-		return words("; ", w.String(), risk)
+		return words("; ", chain, risk)
 	case !r.Grave() && w.Chain[0] != upgradeLink:
-		return w.String() + "; see also " + cmp.Or(first.Subject, first.Code)
+		return chain + "; see also " + cmp.Or(first.Subject, first.Code)
 	case w.Overdue && w.Chain[0] != upgradeLink:
 		return r.Summary + "; also " + Wait{Chain: w.Chain[:1], Age: w.Age}.String()
 	}
@@ -99,5 +107,20 @@ func headline(findings []Finding) string {
 		symptoms = symptoms[:i]
 	}
 	effect := facts.First(symptoms, func(f Finding) bool { return f.Severity == Outage || f.Code == MemberDown })
-	return words("; ", findings[0].Message, effect.Message)
+	return words("; ", andMore(findings[0].Message, likeFirst(findings)), effect.Message)
+}
+
+// likeFirst counts the findings that say of other members what the first one says.
+func likeFirst(all []Finding) int {
+	return facts.Count(all, func(f Finding) bool {
+		return f.Code == all[0].Code && f.Subject == all[0].Subject && f.Severity == all[0].Severity && !slices.Equal(f.Members, all[0].Members)
+	})
+}
+
+// andMore says that a text stands for n others too. It does so before the quotation, which may be cut.
+func andMore(text string, n int) string {
+	if lead, _, _ := strings.Cut(text, `: "`); n > 0 {
+		return fmt.Sprintf("%s (and %d more like it)%s", lead, n, text[len(lead):])
+	}
+	return text
 }

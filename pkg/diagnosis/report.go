@@ -77,9 +77,30 @@ type Wait struct {
 	// Quote has the newest words of the last object, if it has any.
 	Quote  Citation `json:"quote,omitzero"`
 	Remedy string   `json:"remedy"`
+	// Also names the other Machines, nodes or members that have this chain. Only MergedWaits sets it.
+	Also []string `json:"-"`
 
-	// node is the one at which the chain ends, if any.
-	node string
+	// subject is the Machine, node or member at which the chain begins, and node the one at which it ends, if any.
+	subject, node string
+}
+
+// equals reports whether two chains differ only in their subjects and ages.
+func (w Wait) equals(o Wait) bool {
+	parts := func(w Wait) []string { return append([]string{w.State(), w.Quote.Text, w.Remedy}, w.Chain...) }
+	return w.subject != o.subject &&
+		slices.EqualFunc(parts(w), parts(o), func(a, b string) bool { return a == b || strings.ReplaceAll(a, w.subject, o.subject) == b })
+}
+
+// MergedWaits returns the Waits for display: of equal chains, the first stands for all.
+func (r *Report) MergedWaits() (merged []Wait) {
+	for _, w := range r.Waits {
+		if i := slices.IndexFunc(merged, w.equals); i >= 0 {
+			merged[i].Also = append(merged[i].Also, w.subject)
+		} else {
+			merged = append(merged, w)
+		}
+	}
+	return merged
 }
 
 // State is Overdue or Ongoing; or Waiting if the input shows when it began, but not what time it is.

@@ -63,17 +63,18 @@ func age(d time.Duration) string {
 	return fmt.Sprintf("%dd", d/time.Hour/24)
 }
 
-// waits follows each operation that has not finished. Of chains with the same end, it keeps the first.
+// waits follows each operation that has not finished. Of different chains with the same end, it keeps the first.
 func (c *cluster) waits() (all []Wait) {
-	add := func(w *Wait, since time.Time, timeout time.Duration) {
+	add := func(subject string, w *Wait, since time.Time, timeout time.Duration) {
 		if w == nil {
 			return
 		}
+		w.subject = subject
 		if w.Since, w.Overdue = since.UTC(), w.Overdue || timeout == 0 || !c.within(timeout, since); !since.IsZero() && !c.At.IsZero() {
 			w.Age = age(c.At.Sub(since))
 		}
 		if same := facts.Find(all, func(o Wait) bool {
-			return o.Chain[len(o.Chain)-1] == w.Chain[len(w.Chain)-1] && o.Quote == w.Quote && o.node == w.node && o.Remedy == w.Remedy
+			return o.Chain[len(o.Chain)-1] == w.Chain[len(w.Chain)-1] && o.Quote == w.Quote && o.node == w.node && o.Remedy == w.Remedy && !o.equals(*w)
 		}); same == nil || w.Overdue && !same.Overdue {
 			all = append(all, *w)
 		}
@@ -84,18 +85,18 @@ func (c *cluster) waits() (all []Wait) {
 			if (m.Hook == facts.HookMissing || m.ExcludedFromDrain) && c.hostsVoter(string(m.NodeRef)) && !c.fails(string(m.NodeRef)) {
 				w.Remedy = "do not speed this up: the Machine still hosts a voter, and no hook protects it. Back up etcd, and add a replacement"
 			}
-			add(w.behind(deletingLink(string(m.Name))), m.DeletionTimestamp, restartTimeout)
+			add(string(m.Name), w.behind(deletingLink(string(m.Name))), m.DeletionTimestamp, restartTimeout)
 		}
 	}
 	for i, n := range c.Nodes {
 		if _, deleting := c.machineOf(n.Name); !deleting {
 			cordon := facts.First(n.Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeUnschedulable })
-			add(c.followUpdate(&c.Nodes[i]), ptr.Deref(cordon.TimeAdded, metav1.Time{}).Time, restartTimeout)
+			add(n.Name, c.followUpdate(&c.Nodes[i]), ptr.Deref(cordon.TimeAdded, metav1.Time{}).Time, restartTimeout)
 		}
 	}
 	for _, m := range c.voters(fails) {
 		if c.plannedWork(m.node) == "" {
-			add(c.followHost(m.node).behind(downLink(m.name)), c.awaySince(m.node), 0)
+			add(m.name, c.followHost(m.node).behind(downLink(m.name)), c.awaySince(m.node), 0)
 		}
 	}
 	for _, m := range c.known.SortedMachines {
@@ -103,38 +104,37 @@ func (c *cluster) waits() (all []Wait) {
 		switch {
 		case followed || m.Deleting || c.known.MachineAPI.Fails():
 		case m.Phase == "Failed" && m.NodeRef != "" && !c.fails(string(m.NodeRef)):
-			add(c.followNewMachine(m, "Machine"), ptr.Deref(c.Machines[string(m.Name)].Status.LastUpdated, metav1.Time{}).Time, 0)
+			add(string(m.Name), c.followNewMachine(m, "Machine"), ptr.Deref(c.Machines[string(m.Name)].Status.LastUpdated, metav1.Time{}).Time, 0)
 		case m.NodeRef == "" && !c.machineVotes(m):
-			add(c.followNewMachine(m, "Machine"), c.Machines[string(m.Name)].CreationTimestamp.Time, restartTimeout)
+			add(string(m.Name), c.followNewMachine(m, "Machine"), c.Machines[string(m.Name)].CreationTimestamp.Time, restartTimeout)
 		}
 	}
 	for _, n := range c.Nodes {
 		// With enough voters, a node may stay a spare.
 		wanted := len(c.voters()) < c.desired() || c.OperatorWaits[Change{Join, n.Name}] != "" || c.notReady(n.Name) != nil || c.followTransfer(n.Name) != nil
 		if c.listed && wanted && !c.hostsVoter(n.Name) && !c.replaced(n.Name) && (!c.Restoring || c.lacksMachine(n) || c.followTransfer(n.Name) != nil) {
-			add(c.followJoin(n.Name), c.learnsSince(cmp.Or(c.memberOn(n.Name), &member{node: n.Name})), restartTimeout)
+			add(n.Name, c.followJoin(n.Name), c.learnsSince(cmp.Or(c.memberOn(n.Name), &member{node: n.Name})), restartTimeout)
 		}
 	}
-	add(c.followRollout(), facts.First(c.conditions, func(k condition) bool { return k.kind == "NodeInstallerProgressing" }).since, restartTimeout)
-	add(c.followUpgrade(), c.versionCondition("Progressing", "True").LastTransitionTime.Time, upgradeTimeout)
+	add("", c.followRollout(), facts.First(c.conditions, func(k condition) bool { return k.kind == "NodeInstallerProgressing" }).since, restartTimeout)
+	add("", c.followUpgrade(), c.versionCondition("Progressing", "True").LastTransitionTime.Time, upgradeTimeout)
 	if refused := c.versionCondition("ReleaseAccepted", "False"); refused.Message != "" {
 		w := endsAt(upgradeLink, fixUpgrade, Citation{"ClusterVersion", refused.Message})
 		backup := facts.First(c.Pods, func(p corev1.Pod) bool { return strings.HasPrefix(p.Name, "cluster-backup") })
 		if said := c.podSays(&backup); said.Text != "" && strings.Contains(refused.Message, "RecentBackup") {
 			w = endsAt("pod "+backup.Name, fixUpgrade, said).behind(upgradeLink)
 		}
-		add(w, refused.LastTransitionTime.Time, restartTimeout)
+		add("", w, refused.LastTransitionTime.Time, restartTimeout)
 	}
-	add(c.followOperatorPod(), time.Time{}, 0)
+	add("", c.followOperatorPod(), time.Time{}, 0)
 	// A pool that cannot render its configuration updates no node.
 	if pool := c.remark("MachineConfigPool", "master", c.At); len(all) == 0 && pool.Text != "" && pool.Text != Paused {
-		add(endsAt("MachineConfigPool master is degraded", "fix what it reports: `oc describe mcp master`", pool), time.Time{}, 0)
+		add("", endsAt("MachineConfigPool master is degraded", "fix what it reports: `oc describe mcp master`", pool), time.Time{}, 0)
 	}
-	outage := facts.Find(c.findings, func(f Finding) bool { return f.Severity == Outage })
 	for i, w := range all {
-		// What brings a voter back also helps to end the outage.
-		if outage != nil && !(c.hostsVoter(w.node) && c.fails(w.node)) {
-			all[i].Remedy = "get etcd working first, as the finding " + outage.Code + " says. Change no Machine until then"
+		// What brings a voter back also helps to end the outage. The first finding is its cause.
+		if worst(c.findings).Severity == Outage && !(c.hostsVoter(w.node) && c.fails(w.node)) {
+			all[i].Remedy = "get etcd working first, as the finding " + c.findings[0].Code + " says. Change no Machine until then"
 		}
 	}
 	// A chain that reaches a cause says more than one that does not.
@@ -344,7 +344,11 @@ func (c *cluster) followOperator(change, node string) *Wait {
 		// What fails for one node can keep the revision from all.
 		ofAll := len(f.Members) == 0 || i+1 < len(c.findings) && c.findings[i+1].CausedBy == f.Code
 		if f.Severity != Info && strings.HasSuffix(f.Code, "Condition") && (node == "" || ofAll || slices.Contains(f.Members, node)) {
-			return endsAt(f.Message, "follow the finding "+f.Code)
+			// A symptom has no remedy of its own, so the chain ends at its first cause.
+			for c.findings[i].CausedBy != "" {
+				i--
+			}
+			return endsAt(c.findings[i].Message, c.findings[i].Remedy)
 		}
 	}
 	return nil

@@ -12,13 +12,12 @@ import (
 // screenLines bounds the default text.
 const screenLines = 40
 
-// repeats reports whether a finding says no more than MemberDown does, and no chain ends at it.
+// repeats reports whether a finding says no more than MemberDown does.
 func repeats(r *diagnosis.Report, f diagnosis.Finding) bool {
 	echo := f.Code == "NodeNotReady" || strings.HasSuffix(f.Code, "Condition") && f.CausedBy == diagnosis.MemberDown
-	return echo && !slices.ContainsFunc(r.Waits, func(w diagnosis.Wait) bool { return slices.Contains(w.Chain, f.Message) }) &&
-		slices.ContainsFunc(r.Findings, func(o diagnosis.Finding) bool {
-			return o.Code == diagnosis.MemberDown && slices.Equal(o.Members, f.Members)
-		})
+	return echo && slices.ContainsFunc(r.Findings, func(o diagnosis.Finding) bool {
+		return o.Code == diagnosis.MemberDown && slices.Equal(o.Members, f.Members)
+	})
 }
 
 // Screen returns what matters most of the document, in at most 40 lines. It says nothing of a takeover.
@@ -62,7 +61,8 @@ func (e *Explanation) Screen() string {
 		add(7).say("Note: ", note)
 	}
 	for _, w := range e.Warnings {
-		if ofInput := slices.Contains([]string{mustgather.FileUnreadable, InputUnreadable, ReadFailed}, w.Reason); ofInput ||
+		// InputUnreadable is about what this operator's rules need, which the stock operator may never have written.
+		if w.Reason == mustgather.FileUnreadable || w.Reason == ReadFailed ||
 			!e.StockOperator && w.Reason != OperatorNotRunning && w.Reason != mustgather.FileMissing {
 			add(6).say("Warning: ", w.Message)
 		}

@@ -43,7 +43,7 @@ func (p *page) verdict(e *Explanation) {
 // inOrder visits the chains and then the findings. In an outage, the findings come first.
 func inOrder(r *diagnosis.Report, wait func(int, diagnosis.Wait), finding func(int, diagnosis.Finding)) {
 	waits := func() {
-		for i, w := range r.Waits {
+		for i, w := range r.MergedWaits() {
 			wait(i, w)
 		}
 	}
@@ -60,6 +60,9 @@ func inOrder(r *diagnosis.Report, wait func(int, diagnosis.Wait), finding func(i
 func (p *page) wait(w diagnosis.Wait) {
 	p.WriteByte('\n')
 	p.say(strings.ToUpper(w.State())+"  ", w.String())
+	if len(w.Also) > 0 {
+		p.say("         the same for: ", strings.Join(w.Also, ", "))
+	}
 	p.say("         "+word(facts.Known(w.Overdue), "what to do: ", "if it lasts: "), w.Remedy)
 }
 

@@ -196,6 +196,8 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		{nil, changes{status(configAt+"clusterversions/version.yaml", `conditions: [{type: ReleaseAccepted, status: "False", message: "RecentBackup: no"}]`),
 			withFile("namespaces/openshift-etcd/pods/i/i.yaml", `{metadata: {name: cluster-backup}, status: {phase: Failed, message: no room}}`),
 		}, `upgrade unfinished -> pod cluster-backup: "no room"`},
+		{edits{ft.Cordoned(ft.B)}, changes{daemonFails(strings.Repeat("so ", 30) + "no rendered-" + strings.Repeat("8b", 16))}, `rendered-8b8b8b\.\.\."`},
+		{edits{ft.Cordoned(ft.B)}, changes{daemonFails(strings.Repeat("so ", 30) + "no ip-1.europe-central.compute.internal")}, `no ip-1\.\.\."`},
 		{nil, changes{upgrade, slowDisk}, `^AT RISK: slow disk syncs`},
 		{edits{ft.HostDead(ft.B, time.Hour)}, changes{func(g *gather) { g.replace(nodesAt+"b.yaml", "type: Ready", "type: Ready\n    message: no PLEG") }},
 			`member node-b is down.* -> its Node is NotReady: "no PLEG"; one more failure`},
@@ -272,6 +274,59 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 				t.Error(text)
 			}
 			g.says("", "!adm uncordon node-b", "!adm uncordon node-c")
+		})
+	}
+}
+
+func TestTheScreenSaysEachThingOnceAndEndsInARemedy(t *testing.T) {
+	type changes = []func(*gather)
+	notReady := func(host string) func(*gather) {
+		return func(g *gather) {
+			g.replace(nodesAt+host+".yaml", "\"True\"\n    type: Ready", "Unknown\n    type: Ready")
+		}
+	}
+	sameOnC := func(why string) func(*gather) {
+		return func(g *gather) {
+			const key = "    machineconfiguration.openshift.io/"
+			g.replace(nodesAt+"c.yaml", "annotations:\n", "annotations:\n"+key+"state: Degraded\n"+key+"reason: "+why+"\n")
+		}
+	}
+	upgrade := changes{degraded(`NodeControllerDegraded: node "node-b" not ready`), notReady("b"), status(configAt+"clusterversions/version.yaml",
+		`conditions: [{type: Progressing, status: "True", message: waiting on etcd, lastTransitionTime: "`+longAgo+`"}]`)}
+	failed := func(m *facts.Machine) { m.Phase = "Failed" }
+	for name, test := range map[string]struct {
+		edits     []ft.Edit
+		changes   changes
+		want, not string
+		inJSON    int
+	}{
+		"two Nodes":                {nil, changes{notReady("b"), notReady("c")}, `^AT RISK: .*node-b is NotReady \(and 1 more like it\)`, "OVERDUE", 0},
+		"two Nodes behind a chain": {nil, append(changes{notReady("c")}, upgrade...), `^AT RISK: upgrade.*\(and 1 more like it\)`, "follow the", 1},
+		"a condition with a cause": {nil, upgrade, `OVERDUE .*\n.*what to do: check the host`, "follow the|like it", 1},
+		"equal updates": {nil, changes{daemonFails("no file"), sameOnC("no file")},
+			`^.*node-b updating \(and 1 more like it\): "no file"(?s:.*)the same for: node-c`, "node-c updating", 2},
+		"different updates": {nil, changes{daemonFails("no file"), sameOnC("no disk")}, "node-c updating", "like it|the same for", 2},
+		"equal Machines":    {[]ft.Edit{ft.Machine(ft.B, failed), ft.Machine(ft.C, failed)}, nil, "the same for: machine-c", "machine-c is Failed", 2},
+		"equal deletions":   {[]ft.Edit{ft.Deleting(ft.B, ft.C)}, nil, "the same for: machine-c", "machine-c Deleting", 2},
+		"an outage with a cause": {[]ft.Edit{ft.Deleting(ft.C), ft.HostDead(ft.A, time.Hour), ft.HostDead(ft.B, time.Hour)}, changes{func(g *gather) {
+			g.set(logOfB, lines(`{"level":"fatal","ts":"TIME","msg":"write 0.tmp: no space left on device"}`, 1, g.at))
+		}}, "as the finding DiskFull says", "finding QuorumLost", 3},
+		"an old cluster": {nil, changes{func(g *gather) {
+			g.replace(etcdResource, "controlPlane:", "other:")
+			g.replace(configAt+"infrastructures/cluster.yaml", "controlPlaneTopology:", "other:")
+		}}, "^HEALTHY", "Warning", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := stockGather(t, test.edits...)
+			for _, change := range test.changes {
+				change(g)
+			}
+			text, _ := g.run("explain", "--from-dir")
+			document, _ := g.run("explain", "-o", "json", "--from-dir")
+			if chains := strings.Count(document, `"chain"`); chains != test.inJSON ||
+				!regexp.MustCompile(test.want).MatchString(text) || regexp.MustCompile(test.not).MatchString(text) {
+				t.Errorf("%d chains in JSON, and:\n%s", chains, text)
+			}
 		})
 	}
 }
