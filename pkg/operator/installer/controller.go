@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"reflect"
-	"slices"
 	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
@@ -110,7 +109,7 @@ func (c *controller) confirmAndCarryOut(ctx context.Context, p *pass.Pass, first
 	if c.Clock.Since(p.Snapshot.ObservedAt) > fresh {
 		return pass.Outdated("the health of the members was read more than " + fresh.String() + " ago")
 	}
-	if slices.ContainsFunc(first.Create, func(w installerPod) bool { return w.Permit.Member() == 0 }) {
+	if len(first.Create) > 0 || restarted(p, first) != 0 {
 		unlock, err := c.LockLearners()
 		if err != nil {
 			return err

@@ -300,7 +300,7 @@ func TestAPlanThatCanRestartAVoterNamesIt(t *testing.T) {
 }
 
 // R10.2, R10.6
-func TestTheInstallOfALearnerIsKeptApartFromItsPromotion(t *testing.T) {
+func TestAnInstallIsKeptApartFromAPromotion(t *testing.T) {
 	h, p := newHosts(t), members()
 	learner := &p.Snapshot.Members[1]
 	learner.Learner, p.Snapshot.ObservedAt = true, h.clock.Now()
@@ -311,7 +311,10 @@ func TestTheInstallOfALearnerIsKeptApartFromItsPromotion(t *testing.T) {
 	_, err := h.LockLearners()
 	h.must(err)
 	_, locked := h.LockLearners()
-	if err := h.confirmAndCarryOut(t.Context(), p, install, h.clock.Now()); locked == nil || !errors.Is(err, locked) {
-		t.Errorf("during a promotion: got %v, want %v", err, locked)
+	voter := &plan{Statuses: []operatorv1.NodeStatus{{NodeName: p.Snapshot.Members[0].Name, TargetRevision: 2}}}
+	for _, wanted := range []*plan{install, voter} {
+		if err := h.confirmAndCarryOut(t.Context(), p, wanted, h.clock.Now()); locked == nil || !errors.Is(err, locked) {
+			t.Errorf("%+v during a promotion: got %v, want %v", wanted, err, locked)
+		}
 	}
 }

@@ -113,7 +113,7 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 	if change.Through == 0 && d.Action == membership.PromoteLearner {
 		return waitFor(d, reason.LeaderUnknown)
 	}
-	if d.Action == membership.PromoteLearner {
+	if d.Action == membership.PromoteLearner || d.Reason == reason.RemovingReplacedMember {
 		unlock, err := c.LockLearners()
 		if err != nil {
 			return postpone(d, err, r)

@@ -52,12 +52,12 @@ type Operator struct {
 	learnersLocked atomic.Bool
 }
 
-// LockLearners keeps a promotion apart from an install on a node without a voter (rule R10.2). One pass can allow both, and
-// together they restart a voter unasked. So each holds the lock from its Confirm to its write, and the later one sees the
-// earlier. It does not wait: the error is Outdated while the other has the lock.
+// LockLearners keeps an install apart from a promotion, and from the removal of a replaced voter (rule R10.2). One pass can
+// allow both, but the gate has judged each without the other. So each holds the lock from its Confirm to its write, and the
+// later one sees the earlier. It does not wait: the error is Outdated while the other has the lock.
 func (o *Operator) LockLearners() (unlock func(), err error) {
 	if !o.learnersLocked.CompareAndSwap(false, true) {
-		return nil, Outdated("a learner is being promoted, or is getting a revision")
+		return nil, Outdated("the voters are being changed, or an install is being started")
 	}
 	return func() { o.learnersLocked.Store(false) }, nil
 }
