@@ -26,8 +26,8 @@ type change struct {
 	action string
 	// member is who was added, promoted or removed, from the last sample that has it.
 	member facts.Member
-	// After lo and not after hi it was done.
-	lo, hi        time.Duration
+	// After lo and not after hi it was done. sent is lo, or when its call was sent if that was held back.
+	sent, lo, hi  time.Duration
 	before, after facts.Facts
 	// decided is the pass that decided it, nil if none did or a person did it by hand.
 	decided *history.Pass
@@ -66,7 +66,7 @@ func (j *judge) between(before, after facts.Facts) []change {
 	var changes []change
 	note := func(action string, m facts.Member) {
 		c := change{action: action, member: m, lo: before.MembersAt, hi: after.MembersAt, before: before, after: after}
-		c.byHand = j.byHand(c)
+		c.sent, c.byHand = j.sentAt(action, c.lo), j.byHand(c)
 		if !c.byHand {
 			c.decided = j.decider(c)
 			c.byHand = c.decided == nil && j.mayBeDoing(c.hi)
@@ -117,11 +117,11 @@ func (j *judge) decider(c change) *history.Pass {
 		if pass.At > c.hi || pass.Membership.Action != c.action {
 			continue
 		}
-		if pass.At < c.lo-decidedWithin {
+		if pass.At < c.sent-decidedWithin {
 			break
 		}
 		if c.action == history.AddLearner && facts.HostOf(pass.Membership.PeerURL) == c.member.Address || c.action != history.AddLearner && string(pass.Membership.Member) == c.member.ID {
-			if j.led(i, c.lo) {
+			if j.led(i, c.sent) {
 				return pass
 			}
 			if late == nil {
@@ -161,7 +161,7 @@ func (j *judge) changes() {
 		}
 		if c.decided == nil {
 			undecided = append(undecided, faultAt(times(c.hi), "%s, and no pass decided that", c))
-		} else if last != nil && last.decided != nil && !shows(c.decided, *last) {
+		} else if last != nil && last.decided != nil && !shows(c.decided, *last) && (last.sent == last.lo || c.decided.At > last.hi) {
 			blind = append(blind, faultAt(times(c.decided.At, last.hi, c.hi), "%s by a pass of %s that did not see that %s", c, seconds(c.decided.At), last))
 		}
 		last = c
@@ -255,7 +255,7 @@ func (j *judge) installing(c change) string {
 	around := []facts.Facts{}
 	samples := j.fresh(true)
 	for _, f := range samples {
-		if f.ObjectsAt >= c.lo-stepGrace && f.MembersAt <= c.hi {
+		if f.ObjectsAt >= c.sent-stepGrace && f.MembersAt <= c.hi {
 			around = append(around, f)
 		}
 	}

@@ -282,10 +282,12 @@ func (j *judge) strength() {
 			perSecond[second]++
 		}
 	}
-	// Nobody can write while the scenario has switched off everything.
-	for _, gap := range slices.Backward(j.Gaps(j.Load.From, j.Load.To, longestGap)) {
-		if from, to := int((gap.From-j.Load.From)/time.Second), int((gap.To-j.Load.From)/time.Second); gap.Of == "members" && j.dark(gap) {
-			perSecond = slices.Delete(perSecond, min(from, len(perSecond)), min(to, len(perSecond)))
+	// Nobody can write while the scenario has switched off everything, or keeps a majority down.
+	gaps := slices.DeleteFunc(j.Gaps(j.Load.From, j.Load.To, longestGap), func(gap history.Gap) bool { return gap.Of != "members" || !j.dark(gap) })
+	for second := range slices.Backward(perSecond) {
+		at := j.Load.From + time.Duration(second)*time.Second
+		if j.majorityDown(at) || slices.ContainsFunc(gaps, func(gap history.Gap) bool { return gap.From < at+time.Second && at+time.Second <= gap.To }) {
+			perSecond = slices.Delete(perSecond, second, second+1)
 		}
 	}
 	members, clients := map[string]bool{}, map[int]bool{}

@@ -1060,6 +1060,7 @@ func TestTwoChangesMayFallBetweenTwoSamples(t *testing.T) {
 		{[]string{"a", "b"}, []string{"a", role("b", true)}, []string{"a", role("b", true), learner}, false},
 		{[]string{"a", "b"}, []string{"a", "b", learner}, []string{"a", "b"}, false},
 		{[]string{"a", "b"}, []string{"a"}, []string{"a", "d"}, false},
+		{[]string{"a", "b", learner}, []string{"a", "b", "d"}, []string{"a", "b"}, true},
 	} {
 		if onTheWay(c.before, c.list, c.after) != c.want {
 			t.Errorf("%v between %v and %v: want %t", c.list, c.before, c.after, c.want)

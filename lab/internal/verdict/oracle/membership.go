@@ -111,7 +111,7 @@ func (j *judge) joining() {
 	for _, m := range samples[0].Members {
 		known[m.ID] = true
 	}
-	wasLearner := map[string]bool{}
+	wasLearner, late := map[string]bool{}, j.addedLate()
 	var uninvited, together, unhooked, unguarded []fault
 	before := samples[0]
 	promotions := 0
@@ -120,7 +120,9 @@ func (j *judge) joining() {
 		for _, m := range f.Members {
 			switch {
 			case m.Learner:
-				learners++
+				if late[m.ID] == 0 {
+					learners++
+				}
 				wasLearner[m.ID] = true
 				known[m.ID] = true
 			case !known[m.ID]:
@@ -130,7 +132,8 @@ func (j *judge) joining() {
 				wasLearner[m.ID] = false
 				promotions++
 				after, read := readAfter(samples[i:], f.MembersAt)
-				if why := unfit(before, after, m); read && why != "" {
+				sent := j.sampleAt(j.sentAt(history.PromoteLearner, before.At))
+				if why := unfit(sent, after, m); read && why != "" {
 					unhooked = append(unhooked, faultAt(times(f.MembersAt), "%s at %s: %s", label(m), seconds(f.MembersAt), why))
 				}
 				if read && j.lacksGuard(before, m) && j.lacksGuard(after, m) {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
 )
 
 // longestBackoff is how long the API server's gRPC client waits at most before it connects to etcd again.
@@ -39,6 +40,19 @@ func (j *judge) findOutages(all []facts.Facts) []outage {
 // readOnly reports whether the API server could take no writes: nobody could update a status or evict a pod.
 func (j *judge) readOnly(at time.Duration) bool {
 	return slices.ContainsFunc(j.outages, func(o outage) bool { return o.from <= at && at <= o.to })
+}
+
+// majorityDown reports whether the scenario keeps so many voters down that the others are no quorum.
+func (j *judge) majorityDown(at time.Duration) bool {
+	listed := j.sampleAt(at)
+	voters, _ := listed.Voters()
+	left := voters
+	for _, m := range listed.Members {
+		if m.Voter && j.during(history.HostDown, m.Name, at, 0) {
+			left--
+		}
+	}
+	return left < voters && left < facts.Quorum(voters)
 }
 
 // longestAbsence is the longest time from a sample with an unhealthy voter to the next one in which it is healthy.

@@ -435,11 +435,11 @@ const (
 	seenAfter  = 8 * time.Second
 )
 
-// onTheWay reports whether a list is what stands between two changes to different members. Both can happen between two
-// samples.
+// onTheWay reports whether a list is what stands between two changes. Both can happen between two samples. A member that
+// only the list has may be an invention, so it does not count.
 func onTheWay(before, list, after []string) bool {
 	first, second := changedMember(before, list), changedMember(list, after)
-	return first != "" && second != "" && first != second
+	return first != "" && second != "" && (first != second || slices.Contains(before, role(first, true)))
 }
 
 // changedMember returns the member that left, joined as a learner or was promoted, if that is all that differs.

@@ -126,9 +126,12 @@ func (j *judge) firstRevision() int {
 
 // othersAlive counts the other voters that are healthy, or would be without the scenario.
 func (j *judge) othersAlive(r restart) int {
+	// A fault of one host can leave the others without a leader.
+	leaderless := noVoterServes(r.sample) &&
+		slices.ContainsFunc(r.sample.Members, func(m facts.Member) bool { return j.during(history.HostDown, m.Name, r.sample.At, lossGrace) })
 	alive := 0
 	for _, other := range r.sample.Members {
-		serves := other.Healthy || j.servesClient(other, r.sample.At)
+		serves := other.Healthy || j.servesClient(other, r.sample.At) || leaderless && r.sample.Process(other.Name).PID != 0
 		if other.Voter && other.ID != r.voter.ID && (serves && !j.endedWith(r, other.Name) || j.touched(other.Name, r.sample.At)) {
 			alive++
 		}

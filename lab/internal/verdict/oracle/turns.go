@@ -97,7 +97,7 @@ func (j *judge) turns() {
 		}
 		changes++
 		i := slices.IndexFunc(j.Passes, func(p history.Pass) bool { return p.Process == c.decided.Process && p.Number == c.decided.Number })
-		if !j.led(i, c.lo) {
+		if !j.led(i, c.sent) {
 			faults = append(faults, faultAt(times(c.decided.At, c.hi), "%s, which only %s had decided, at %s, and another one led since", c, operatorName(c.decided.Operator), seconds(c.decided.At)))
 		}
 	}

@@ -1,0 +1,61 @@
+package oracle
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
+	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
+)
+
+func TestACallThatWasHeldBackIsJudgedByWhenItWasSent(t *testing.T) {
+	// In stages, d is added at 15 s and promoted at 20 s, and a is removed at 25 s.
+	deleted := func(hooked bool) func(*facts.Facts) {
+		return func(f *facts.Facts) { f.Machines[3].Deleting, f.Machines[3].Hooked = true, hooked }
+	}
+	installs := func(f *facts.Facts) { f.Revisions = []facts.Revision{{Node: "mb", Current: 1, Target: 2}} }
+	for _, test := range []struct {
+		call, claim string
+		lands       time.Duration
+		meanwhile   func(*facts.Facts)
+	}{
+		{"etcd add", "a deleting Machine keeps the hook while it hosts a member", 15 * second, deleted(false)},
+		{"etcd promote", "nobody is promoted on a Machine that is deleting or has no hook", 20 * second, deleted(true)},
+		{"etcd remove", "no healthy voter is removed while an install is in flight", 25 * second, installs},
+	} {
+		for before, want := range map[time.Duration]Result{4 * second: Holds, second / 2: Broken} {
+			w, sent := play(stages()), test.lands-before
+			w.change(test.lands-3*second, test.lands+second, test.meanwhile)
+			w.Steps = append(w.Steps, history.Step{Name: "intercept " + test.call, From: 5 * second, To: sent})
+			w.Intervals = append(w.Intervals, history.Interval{What: history.Intercepted, From: 5 * second, To: test.lands})
+			if got := Judge(w.Recording).Claim(test.claim); got.Result != want {
+				t.Errorf("%s, sent at %s: %s %s, want %s", test.call, sent, got.Result, got, want)
+			}
+		}
+	}
+}
+
+func TestAnAddThatWasHeldBackMayLeaveASecondLearner(t *testing.T) {
+	for step, want := range map[string]Result{"intercept etcd add": Holds, "intercept etcd list": Broken} {
+		w := play([]stage{{10 * second, "a b c", "a b c d e", 3}, {5 * second, "a b c -d -e", "a b c d e", 3}})
+		w.Steps = append(w.Steps, history.Step{Name: step, From: 2 * second, To: 3 * second})
+		w.Intervals = append(w.Intervals, history.Interval{What: history.Intercepted, From: 2 * second, To: 10 * second})
+		if got := Judge(w.Recording).Claim("there is one learner at a time"); got.Result != want {
+			t.Errorf("after %s: %s %s, want %s", step, got.Result, got, want)
+		}
+	}
+}
+
+func TestTheLoadIsNotJudgedWhileTheScenarioKeepsAMajorityDown(t *testing.T) {
+	for want, down := range map[Result][]string{Holds: {"mb", "mc"}, NotProven: {"mb"}} {
+		w := play(append(stages(), stage{60 * second, "B C D", "b c d", 2}))
+		w.Operations = slices.DeleteFunc(w.Operations, func(o history.Operation) bool { return o.Call > 37*second })
+		for _, host := range down {
+			w.Intervals = append(w.Intervals, history.Interval{What: history.HostDown, Subject: host, From: 37 * second})
+		}
+		if got := Judge(w.Recording).Claim("the load was as strong as asked"); got.Result != want {
+			t.Errorf("with %s down: %s %s, want %s", down, got.Result, got, want)
+		}
+	}
+}
