@@ -89,6 +89,7 @@ const (
 	startRollout
 	deleteNewMachine
 	onlyWait
+	drainLearner
 )
 
 // intercept gives the operator work, and holds one of its requests or answers back while something else happens.
@@ -118,6 +119,9 @@ func (w *walker) intercept() {
 			skip = w.random.IntN(8)
 		}
 		w.step("intercept: {request: '%s', answer: %t, skip: %d, within: 1m, if-any: true}", request, lists || w.random.IntN(3) == 0, skip)
+		if request == "etcd promote" && w.random.IntN(2) == 0 {
+			meanwhile = drainLearner
+		}
 	}
 	if w.random.IntN(3) == 0 && w.mayHarmOperator() {
 		w.step("operator: {do: kill}")
@@ -128,6 +132,8 @@ func (w *walker) intercept() {
 		defer w.takeDown(pick(w.random, w.voting()))()
 	case drainNode:
 		w.drain()
+	case drainLearner:
+		w.drainHost(fresh)
 	case startRollout:
 		if !w.revising {
 			w.redeploy()

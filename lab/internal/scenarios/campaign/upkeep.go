@@ -112,8 +112,9 @@ func (w *walker) holdNode() {
 }
 
 // drain has somebody drain a node, for a while, whatever comes of it.
-func (w *walker) drain() {
-	h := pick(w.random, w.free())
+func (w *walker) drain() { w.drainHost(pick(w.random, w.free())) }
+
+func (w *walker) drainHost(h *host) {
 	w.there(h)
 	h.unguarded = true
 	w.step("drain: {node: %s, background: true, within: %ds}", h.name, 10+w.random.IntN(30))

@@ -379,15 +379,18 @@ func (w *walker) text(name string, seed int64) string {
 		fewest = 3
 	}
 	fmt.Fprintf(&text, "load: {clients: 3, writes: 12}\nmin-voters: %d\ndeadline: 30m\n", fewest/2+1)
+	steps := strings.Join(w.steps, "\n- ")
 	if !w.overwhelmed {
 		fmt.Fprintf(&text, "max-write-gap: %ds\n", longestGap)
 	}
 	if w.unreliable {
 		text.WriteString("unreliable: true\n")
+		// Each lost answer leaves a call open for two minutes, and each lost probe starts those again (rule R10.6).
+		steps = strings.ReplaceAll(steps, "within: 6m", "within: 15m")
 	}
 	if len(w.gone) > 0 {
 		fmt.Fprintf(&text, "gone: [%s]\n", strings.Join(w.gone, ", "))
 	}
-	fmt.Fprintf(&text, "steps:\n- %s\n", strings.Join(w.steps, "\n- "))
+	fmt.Fprintf(&text, "steps:\n- %s\n", steps)
 	return text.String()
 }

@@ -30,8 +30,8 @@ const (
 	roleLabel        = "machine.openshift.io/cluster-api-machine-role"
 	fieldManager     = "lab-scenario"
 	// apiPatience is how long a request is repeated: while a member goes away the
-	// API server cannot answer some, as in life.
-	apiPatience = 30 * time.Second
+	// API server cannot answer some, as in life. Beside a broken link, most fail.
+	apiPatience = 2 * time.Minute
 	apiPause    = 300 * time.Millisecond
 	// apiAttemptTimeout ends an attempt that the API server has sent to a member without a leader. OpenShift's etcd
 	// would hold it for 27 s.

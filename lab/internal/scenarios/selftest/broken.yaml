@@ -1083,3 +1083,10 @@
         return checkNodeSchedulable(m.Node)
       }
   breaks: nobody is promoted without a guard
+- scenario: walks
+  rule: R10.6
+  about: calls are not recorded
+  changes:
+  - function: pkg/operator/pass.Calls.editCallRecord
+    begin: return nil
+  breaks: nobody is promoted without a guard
