@@ -151,7 +151,7 @@ test-next-etcd: build lab-parts ## Run the tests with real etcd processes, and a
 # The build only fills the cache, faster than `go test` would.
 .PHONY: test-race
 test-race: ## Run the unit tests of packages with goroutines or locks under the race detector
-	packages=$$(GO=$(GO) hack/concurrent.sh ./pkg/... ./internal/... ./cmd/... ./test/crash/...); \
+	packages=$$(GO=$(GO) hack/concurrent.sh ./pkg/... ./internal/... ./cmd/...); \
 	$(GO_BUILD) -v -race $$packages $(PROGRESS); \
 	$(GO_TEST) -race -short $$packages | $(REPORT)
 

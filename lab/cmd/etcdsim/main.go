@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -19,17 +20,21 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/parts"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/campaign"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/scenarios/scenario"
 )
 
 const description = `Play scenarios and random walks against the real operator in virtual time, and judge them.
 A SCENARIO is the name of a built-in one, or a YAML file. Without any, and without
---walks, all built-in ones are played that need no real lab.
+--walks, it plays the built-in ones that need no real lab, and the simulation's own.
 
 A seed decides the steps, but not losses or the order of events, so runs differ. A run
 that does not hold keeps its directory; docs/dev/simulation.md explains the files.
 The exit status is 0 only if all that was asked for was played, and holds.`
+
+// ownScenarios are those that the lab cannot play.
+const ownScenarios = "lab/internal/simulation/scenarios/*.yaml"
 
 type options struct {
 	seed                int64
@@ -65,7 +70,15 @@ func main() {
 // jobs prints the scenarios that need the lab, and counts them.
 func (o options) jobs(names []string) (jobs []job, needLab int, err error) {
 	if len(names) == 0 && o.walks == 0 {
+		repository, err := parts.Repository()
+		if err != nil {
+			return nil, 0, err
+		}
+		own, _ := fs.Glob(os.DirFS(repository), ownScenarios) // The pattern is valid.
 		names = scenario.Builtin()
+		for _, file := range own {
+			names = append(names, filepath.Join(repository, file))
+		}
 	}
 	for _, name := range names {
 		s, _, err := scenario.Read(name, o.seed)
