@@ -78,8 +78,9 @@ type member struct {
 	health *Health
 	status *Status
 	state  state
-	// unhealthy is also true of a member that answers but does not count, such as one with the CORRUPT alarm.
-	unhealthy bool
+	// unhealthy is also true of a member that answers but does not count, such as one with the CORRUPT alarm. votes is true
+	// of one that is known to be healthy, and of one that has moved: it still votes over the connections that it has opened.
+	unhealthy, votes bool
 	// falseVoter: it counts as a learner, although the list has it as a voter.
 	falseVoter bool
 	// weakness is why it cannot carry the quorum, if that is worth a report.
@@ -153,6 +154,7 @@ func (c *cluster) addMembers(probes []observe.Probe) {
 			// The pod has the member's name, also while its owner is unknown or ambiguous.
 			Owner: known.Owner, node: cmp.Or(string(known.NodeName), known.Name), unhealthy: known.CountsAs() == facts.Unhealthy,
 			falseVoter: known.FalseVoter, weakness: c.known.Fault(known),
+			votes: known.IsHealthy() || known.Unreachable && known.Health == facts.Healthy && known.Corrupt.Fails(),
 		}
 		m.ClientURLs = facts.First(c.Members, func(row Member) bool { return row.ID == m.ID }).ClientURLs
 		m.probe = facts.First(probes, func(p observe.Probe) bool { return p.Member == known.ID })

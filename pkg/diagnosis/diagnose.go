@@ -61,7 +61,7 @@ func Diagnose(e Evidence, seen *observe.Observation) *Report {
 	if r.Has(QuorumLost) {
 		r.Quorum = facts.False
 	} else if !r.QuorumProved {
-		r.Quorum, _ = CountQuorum(c.known, seen.Etcd.Probes)
+		r.Quorum, _ = c.countQuorum()
 	}
 	return r
 }

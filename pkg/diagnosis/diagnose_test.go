@@ -377,6 +377,27 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
+func TestQuorumHasOneAnswerWithAndWithoutADiagnosis(t *testing.T) {
+	for name, test := range map[string]struct {
+		edits []edit
+		moved bool
+		want  facts.Fact
+	}{
+		"one is down":                {[]edit{down(2, day)}, false, facts.True},
+		"two are down":               {[]edit{down(1, day), down(2, day)}, false, facts.False},
+		"one is down, one has moved": {[]edit{down(2, day)}, true, facts.True},
+	} {
+		w := healthy(test.edits...)
+		seen := w.observe()
+		seen.Snapshot.Members[1].Unreachable = test.moved
+		r := Diagnose(w.Evidence, seen)
+		counted, _ := CountQuorum(facts.NewView(&seen.Snapshot), seen.Etcd.Probes)
+		if counted != test.want || r.Quorum != test.want || r.Has(QuorumLost) != test.want.Fails() {
+			t.Errorf("%s: counted %v, diagnosed %v: %s", name, counted, r.Quorum, r.Summary)
+		}
+	}
+}
+
 func TestNoEvidenceIsNotHealthy(t *testing.T) {
 	if r := Diagnose(Evidence{}, &observe.Observation{}); r.Verdict != CannotTell || len(r.NotLookedAt) != len(sources) {
 		t.Errorf("%+v", r)

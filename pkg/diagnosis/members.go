@@ -166,21 +166,25 @@ func (c *cluster) repairData() string {
 		c.manual("troubleshooting.md#members-hold-different-data", replaceMember) + c.caution()
 }
 
-// CountQuorum says whether the voters that are known to be healthy are a quorum, and how many they are. A voter that was
-// not asked, or whose alarms are not known, may be one. Report.Quorum adds the other evidence.
+// CountQuorum is countQuorum for a pass of the operator, which has no evidence besides its probes.
 func CountQuorum(v *facts.View, probes []observe.Probe) (held facts.Fact, healthy int) {
-	unasked := 0
-	for _, m := range v.SortedMembers {
-		switch probe := facts.First(probes, func(p observe.Probe) bool { return p.Member == m.ID }); {
-		case m.Learner:
-		// One that has moved still votes over the connections that it has opened itself.
-		case m.IsHealthy(), m.Unreachable && m.Health == facts.Healthy && m.Corrupt.Fails():
-			healthy++
-		case m.CountsAs() == facts.HealthUnknown && !probe.Served.Fails():
-			unasked++
-		}
+	c := &cluster{known: v, listed: v.MemberList.Holds()}
+	if c.listed {
+		c.addMembers(probes)
 	}
-	if need := facts.Quorum(v.Voters); v.MemberList.Holds() && v.Voters > 0 && (healthy >= need || healthy+unasked < need) {
+	return c.countQuorum()
+}
+
+// countQuorum says whether the voters that are known to be healthy are a quorum, and how many they are. A voter that was
+// not asked, or whose alarms are not known, may be one.
+func (c *cluster) countQuorum() (held facts.Fact, healthy int) {
+	voters := c.voters()
+	healthy = facts.Count(voters, func(m *member) bool { return m.votes })
+	possible := facts.Count(voters, func(m *member) bool { return m.votes || !m.unhealthy })
+	// Without health checks, a host that is down only lacks its row in the status.
+	checked := slices.ContainsFunc(c.members, func(m *member) bool { return m.probe.Served != facts.Unknown })
+	leaderless := !checked && len(c.voters(answers)) == 0 && len(c.voters(fails)) > 0 && len(c.Statuses) > 0
+	if need := facts.Quorum(len(voters)); len(voters) > 0 && !c.askedOnlyOne() && (healthy >= need || possible < need || leaderless) {
 		held = facts.Known(healthy >= need)
 	}
 	return held, healthy
@@ -211,11 +215,10 @@ func (c *cluster) askedOnlyOne() bool {
 	return !c.listed && len(c.members) == 1 && c.members[0].state == fails && len(c.Statuses) == 0 && c.desired() != 1 && c.desired() != 2
 }
 
+// tooFewAnswer leaves out a quorum that only alarms have cost, since those have their own finding.
 func (c *cluster) tooFewAnswer() bool {
-	// Without health checks, a host that is down only lacks its row in the status.
-	checked := slices.ContainsFunc(c.members, func(m *member) bool { return m.probe.Served != facts.Unknown })
-	leaderless := !checked && len(c.voters(answers)) == 0 && len(c.Statuses) > 0
-	return len(c.voters(fails)) > 0 && !c.askedOnlyOne() && (c.spareVoters() < 0 || leaderless)
+	held, _ := c.countQuorum()
+	return held.Fails() && len(c.voters(fails)) > 0
 }
 
 // quorumLostInLogs stands in where no member was asked: most logs, and two at least, end without a leader or with a crash.
