@@ -102,7 +102,7 @@ func EvidenceOf(seen *observe.Observation) diagnosis.Evidence {
 	for _, m := range etcd.Members {
 		e.Members = append(e.Members, diagnosis.Member{ID: uint64(m.ID), Name: m.Name, PeerURLs: m.PeerURLs, ClientURLs: m.ClientURLs, Learner: m.Learner})
 		p := facts.Find(etcd.Probes, func(p observe.Probe) bool { return p.Member == m.ID })
-		if p == nil || len(m.ClientURLs) == 0 {
+		if p == nil || len(m.ClientURLs) == 0 || p.Status == nil && p.OtherCluster == 0 {
 			continue
 		}
 		row := diagnosis.Status{Endpoint: m.ClientURLs[0], ClusterID: cmp.Or(p.OtherCluster, etcd.ClusterID), MemberID: uint64(m.ID)}
@@ -110,9 +110,7 @@ func EvidenceOf(seen *observe.Observation) diagnosis.Evidence {
 			// Revisions are left out: without the committed index they cannot be compared under load.
 			row.Leader, row.Size, row.InUse, row.Quota = uint64(s.Leader), s.DatabaseBytes, s.DatabaseUsed, s.DatabaseLimit
 		}
-		if p.Status != nil || p.OtherCluster != 0 {
-			e.Statuses = append(e.Statuses, row)
-		}
+		e.Statuses = append(e.Statuses, row)
 	}
 	return e
 }

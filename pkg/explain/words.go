@@ -235,12 +235,8 @@ func (b *builder) quorumHeld() Quorum {
 		why := append([]string{"it is not known whether etcd has quorum", message}, b.unread(healthFile, alarmFile)...)
 		return Quorum{held, Finding{rule, quorumUnknown, strings.Join(why, ": ")}, keepAllUnsure}
 	}
-	work := ""
-	for _, m := range v.SortedMembers {
-		if why := b.underWork(m.NodeName); why != "" && !m.Learner && !m.IsHealthy() {
-			work += why + "; "
-		}
-	}
+	restarts := slices.ContainsFunc(v.SortedMembers, func(m *facts.HostedMember) bool { return !m.Learner && b.mayComeBack(m) })
+	work := word(facts.Known(restarts), "first let installs and maintenance finish, and fix etcd pods that do not run; ", "")
 	return Quorum{facts.False, Finding{rule, quorumLost, message}, fmt.Sprintf(
 		"%sbring hosts back until %d of %d voters answer, and %s; if those hosts are lost for good, run quorum-restore.sh on a surviving one, or cluster-restore.sh with a backup (docs/restore.md)", work, need, v.Voters, keepAll)}
 }

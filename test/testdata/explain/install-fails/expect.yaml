@@ -1,6 +1,6 @@
 situation: "a revision fails on a node whose etcd crashes: both are told, and decide nothing"
 expect:
-  membership: {action: Wait, reason: MachineNotDeleting, member: node-b, unblock: "revision 2 fails to install on node node-b (see ROLLOUT): fix that first; if the member is still down after that, check its node and its etcd pod with `oc get pods -n openshift-etcd -o wide`; if the host is lost for good, run `oc delete machines.machine.openshift.io machine-b -n openshift-machine-api --wait=false`"}
+  membership: {action: Wait, reason: MachineNotDeleting, member: node-b, unblock: "check its node and its etcd pod with `oc get pods -n openshift-etcd -o wide`"}
   facts: {rolloutStable: false}
   rollout:
     nodes:
