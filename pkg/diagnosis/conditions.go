@@ -15,6 +15,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/conditions"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 // ClusterOperatorCondition is the code of findings about conditions of ClusterOperator etcd.
@@ -238,7 +239,7 @@ func (c *cluster) compare(k condition, f *Finding) {
 	case allAnswer && k.kind == "EtcdMembersDegraded":
 		f.Message += ", although all voters answer now"
 	}
-	f.Message += ": " + quote(cmp.Or(fatalLine(k.message), k.message, k.reason))
+	f.Message += ": " + quote(cmp.Or(observe.FatalLine(k.message), k.message, k.reason))
 }
 
 var namesRevision = regexp.MustCompile(`(?:failing on|for) revision:? (\d+)`)

@@ -2,7 +2,6 @@ package diagnosis
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -10,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 // exit is why etcd last stopped on a node.
@@ -160,45 +160,11 @@ func blocking(pod *corev1.Pod) []corev1.ContainerStatus {
 		slices.DeleteFunc(slices.Clone(pod.Status.ContainerStatuses), func(s corev1.ContainerStatus) bool { return s.Name != "etcd" })...)
 }
 
-var (
-	// fatalEntry matches how a Go program exits: through klog, a panic, or etcd's logger.
-	fatalEntry = regexp.MustCompile(`(?m)\bF\d{4} [\d:.]+ +\d+ \S+\] (.*)|^(panic: .*)|` +
-		`"level":"(?:fatal|panic)".*?"msg":"(.*?)"[,}](?:.*?"error":"(.*?)"[,}])?`)
-	// lastError matches a log up to its last line that reports an error, and errorHead what klog puts before one.
-	lastError = regexp.MustCompile(`(?s:.*)\.go:\d+\] (.*(?i:error|fail).*)`)
-	errorHead = regexp.MustCompile(`^[EW]\d{4} [\d:.]+ +\d+ \S+\] `)
-)
-
-// fatalLine returns why a program has exited, from the end of its log; empty if that does not say.
-func fatalLine(log string) string {
-	match := fatalEntry.FindStringSubmatch(log)
-	if match == nil {
-		return ""
-	}
-	// A retry loop of Kubernetes drops the error of its last attempt, which was logged before.
-	before, _, _ := strings.Cut(log, match[0])
-	if attempt := lastError.FindStringSubmatch(before); attempt != nil && strings.HasSuffix(match[1], "timed out waiting for the condition") {
-		return attempt[1]
-	}
-	return words(": ", match[1:]...)
-}
-
-// exitMessage returns why a container has exited, by its termination message. The last line counts unless the
-// container was killed, or that line is routine or part of a stack trace.
-func exitMessage(ended *corev1.ContainerStateTerminated) string {
-	text := strings.TrimSpace(ended.Message)
-	line := errorHead.ReplaceAllString(text[strings.LastIndexByte(text, '\n')+1:], "")
-	if ended.ExitCode == 137 || ended.ExitCode == 143 || strings.HasSuffix(line, "}") || strings.Contains(line, ".go:") {
-		line = ""
-	}
-	return cmp.Or(facts.ReadTerminationMessage(ended.Message).Message, fatalLine(text), line)
-}
-
 // containerSays returns the newest error of a container: from its present run, its last exit, or else its log.
 func (c *cluster) containerSays(pod *corev1.Pod, s *corev1.ContainerStatus) Citation {
 	ended, _ := lastExit(s)
 	logged := c.remark("Container", pod.Name+"/"+s.Name, cmp.Or(s.State.Running, &corev1.ContainerStateRunning{}).StartedAt.Time)
-	if said := exitMessage(ended); said != "" && (s.State.Running == nil || logged.Text == "" && ended.ExitCode != 0) {
+	if said := observe.ExitMessage(ended); said != "" && (s.State.Running == nil || logged.Text == "" && ended.ExitCode != 0) {
 		return c.cite(SourcePods, "%s", said)
 	}
 	return logged
@@ -234,9 +200,7 @@ func exitReasons(c *cluster) (found []Finding) {
 func (c *cluster) stuckContainer(pod *corev1.Pod) *corev1.ContainerStatus {
 	all := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 	waiting := slices.DeleteFunc(all, func(s corev1.ContainerStatus) bool { return s.State.Waiting == nil })
-	if s := facts.Find(waiting, func(s corev1.ContainerStatus) bool {
-		return !slices.Contains([]string{"", "ContainerCreating", "PodInitializing", "CrashLoopBackOff"}, s.State.Waiting.Reason)
-	}); s != nil {
+	if s := facts.Find(waiting, func(s corev1.ContainerStatus) bool { return observe.StuckReason(&s) != "" && !crashLooping(&s) }); s != nil {
 		return s
 	}
 	node := pod.Spec.NodeName

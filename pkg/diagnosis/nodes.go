@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 func duplicateNames(c *cluster) (found []Finding) {
@@ -225,7 +226,7 @@ func nodeCount(c *cluster) []Finding {
 }
 
 func crashLooping(s *corev1.ContainerStatus) bool {
-	return s.State.Waiting != nil && s.State.Waiting.Reason == "CrashLoopBackOff"
+	return observe.StuckReason(s) == "CrashLoopBackOff"
 }
 
 func (c *cluster) crashLoops(node string) bool { return crashLooping(c.etcdOn(node)) }
@@ -315,6 +316,6 @@ func (c *cluster) restart(pod *corev1.Pod, s *corev1.ContainerStatus) Finding {
 	if exit.Reason != "" {
 		times += fmt.Sprintf(" (%s, exit code %d)", exit.Reason, exit.ExitCode)
 	}
-	f.Evidence = []Citation{c.cite(SourcePods, "%s", words(": ", pod.Name, times, exitMessage(exit)))}
+	f.Evidence = []Citation{c.cite(SourcePods, "%s", words(": ", pod.Name, times, observe.ExitMessage(exit)))}
 	return f
 }

@@ -443,7 +443,7 @@ func (c *cluster) followInstaller(node string) *Wait {
 		failure = strings.Join(s.LastFailedRevisionErrors, "\n")
 	}
 	w := endsAt("its installer", "fix what the installer pod reports, which is then retried: `oc describe pods -n openshift-etcd -l app=installer`",
-		c.podSays(newest), Citation{c.cite(SourceEtcd, "").File, cmp.Or(fatalLine(failure), failure)})
+		c.podSays(newest), Citation{c.cite(SourceEtcd, "").File, cmp.Or(observe.FatalLine(failure), failure)})
 	if w.Quote.Text == "" && newest.Status.Phase == corev1.PodPending && !c.within(restartTimeout, newest.CreationTimestamp.Time) {
 		w.Chain[0] += " is Pending"
 		w = cmp.Or(c.followOperator(Install, node).behind(w.Chain[0]), w)

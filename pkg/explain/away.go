@@ -186,12 +186,8 @@ func (o operator) trouble(pod *corev1.Pod) string {
 
 // stuck returns why a container does not start, such as CrashLoopBackOff.
 func stuck(pod *corev1.Pod) string {
-	for _, s := range pod.Status.ContainerStatuses {
-		if w := s.State.Waiting; w != nil && w.Reason != "ContainerCreating" {
-			return w.Reason
-		}
-	}
-	return ""
+	all := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
+	return observe.StuckReason(new(facts.First(all, func(s corev1.ContainerStatus) bool { return observe.StuckReason(&s) != "" })))
 }
 
 // nodeLost returns since when the Node of a pod is NotReady; zero if it is not. An unrecorded time is that of the gather.

@@ -3,6 +3,7 @@ package observe
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -22,9 +23,6 @@ type Trouble struct {
 	// Text names containers and the kubelet's own reasons, such as CrashLoopBackOff.
 	Text string
 }
-
-// starting are the reasons for which every container waits for a while.
-var starting = []string{"", "ContainerCreating", "PodInitializing"}
 
 // Troubles are those of etcd pods and guards that are not being deleted, by the names of the pods.
 func Troubles(pods []corev1.Pod) []Trouble {
@@ -78,7 +76,7 @@ func MachineTroubles(m *machinev1beta1.Machine) []string {
 func troubleOf(c *corev1.ContainerStatus) []string {
 	var reported []string
 	switch waiting, ended := c.State.Waiting, c.State.Terminated; {
-	case waiting != nil && !slices.Contains(starting, waiting.Reason):
+	case StuckReason(c) != "":
 		reported = append(reported, because("waits", waiting.Reason, waiting.Message))
 	case ended != nil:
 		reported = append(reported, endedBy(ended))
@@ -99,7 +97,49 @@ func endedBy(t *corev1.ContainerStateTerminated) string {
 	if !t.FinishedAt.IsZero() {
 		how += " at " + t.FinishedAt.UTC().Format(time.RFC3339)
 	}
-	return because(how, t.Reason, cmp.Or(facts.ReadTerminationMessage(t.Message).Message, t.Message))
+	return because(how, t.Reason, cmp.Or(ExitMessage(t), t.Message))
+}
+
+// StuckReason returns why a container does not start, such as CrashLoopBackOff; nothing for the waits of a normal start.
+func StuckReason(c *corev1.ContainerStatus) string {
+	if w := c.State.Waiting; w != nil && w.Reason != "ContainerCreating" && w.Reason != "PodInitializing" {
+		return w.Reason
+	}
+	return ""
+}
+
+var (
+	// fatalEntry matches how a Go program exits: through klog, a panic, or etcd's logger.
+	fatalEntry = regexp.MustCompile(`(?m)\bF\d{4} [\d:.]+ +\d+ \S+\] (.*)|^(panic: .*)|` +
+		`"level":"(?:fatal|panic)".*?"msg":"(.*?)"[,}](?:.*?"error":"(.*?)"[,}])?`)
+	// lastError matches a log up to its last line that reports an error, and errorHead what klog puts before one.
+	lastError = regexp.MustCompile(`(?s:.*)\.go:\d+\] (.*(?i:error|fail).*)`)
+	errorHead = regexp.MustCompile(`^[EW]\d{4} [\d:.]+ +\d+ \S+\] `)
+)
+
+// FatalLine returns why a program has exited, from the end of its log; empty if that does not say.
+func FatalLine(log string) string {
+	match := fatalEntry.FindStringSubmatch(log)
+	if match == nil {
+		return ""
+	}
+	// A retry loop of Kubernetes drops the error of its last attempt, which was logged before.
+	before, _, _ := strings.Cut(log, match[0])
+	if attempt := lastError.FindStringSubmatch(before); attempt != nil && strings.HasSuffix(match[1], "timed out waiting for the condition") {
+		return attempt[1]
+	}
+	return strings.Join(slices.DeleteFunc(match[1:], func(part string) bool { return part == "" }), ": ")
+}
+
+// ExitMessage returns why a container has exited, by its termination message. The last line counts unless the
+// container was killed, or that line is routine or part of a stack trace.
+func ExitMessage(ended *corev1.ContainerStateTerminated) string {
+	text := strings.TrimSpace(ended.Message)
+	line := errorHead.ReplaceAllString(text[strings.LastIndexByte(text, '\n')+1:], "")
+	if ended.ExitCode == 137 || ended.ExitCode == 143 || strings.HasSuffix(line, "}") || strings.Contains(line, ".go:") {
+		line = ""
+	}
+	return cmp.Or(facts.ReadTerminationMessage(ended.Message).Message, FatalLine(text), line)
 }
 
 // How much of a message is shown, in bytes.
