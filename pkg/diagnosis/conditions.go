@@ -190,6 +190,13 @@ func (c *cluster) nodesIn(message string) (nodes []string) {
 			nodes = append(nodes, n.Name)
 		}
 	}
+	if slices.ContainsFunc(nodes, func(name string) bool { return c.node(name) != nil }) {
+		// Beside a node that exists, a name of which no object knows is more likely misspelled or masked than removed.
+		nodes = slices.DeleteFunc(nodes, func(name string) bool {
+			return c.removed(name) && c.memberOn(name) == nil && c.podOn(name).Name == "" &&
+				!slices.ContainsFunc(c.known.SortedMachines, func(m *facts.Machine) bool { return string(m.Name) == name || string(m.NodeRef) == name })
+		})
+	}
 	for _, s := range c.Etcd.Status.NodeStatuses {
 		if mentions(message, s.NodeName) {
 			nodes = append(nodes, s.NodeName)

@@ -131,6 +131,13 @@ func (c *cluster) waits() (all []Wait) {
 	if pool := c.remark("MachineConfigPool", "master", c.At); len(all) == 0 && pool.Text != "" && pool.Text != Paused {
 		add("", endsAt("MachineConfigPool master is degraded", "fix what it reports: `oc describe mcp master`", pool), time.Time{}, 0)
 	}
+	// Where nothing shows the host, the endpoint's own error is all there is to follow.
+	if down := c.voters(fails); len(all) == 0 && len(down) == 1 && down[0].status == nil && down[0].probe.Error != "" &&
+		c.podOn(down[0].node).Name == "" && !c.askedOnlyOne() && worst(c.findings).Code == MemberDown {
+		w := endsAt("its endpoint does not answer", "follow the finding "+MemberDown, c.cite(SourceHealth, "%s", down[0].probe.Error))
+		w.node = down[0].name
+		add(w.node, w.behind(downLink(w.node)), c.awaySince(down[0].node), 0)
+	}
 	for i, w := range all {
 		// What brings a voter back also helps to end the outage. The first finding is its cause.
 		if worst(c.findings).Severity == Outage && !(c.hostsVoter(w.node) && c.fails(w.node)) {

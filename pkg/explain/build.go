@@ -497,7 +497,11 @@ func (b *builder) warnings() []Warning {
 	warnings := orEmpty(slices.Clone(b.Warnings))
 	for _, err := range b.Faults {
 		why := ReadFailed
-		if errors.As(err, new(*facts.InputError)) {
+		if input, is := errors.AsType[*facts.InputError](err); is {
+			if b.StockOperator && input.Value == "" && strings.HasPrefix(input.Field, "spec.observedConfig") {
+				// Older stock operators never write it, whatever cluster-config-v1 says.
+				continue
+			}
 			why = InputUnreadable
 		}
 		if !slices.ContainsFunc(b.Warnings, func(w Warning) bool { return w.Message == err.Error() }) {

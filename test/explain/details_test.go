@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -21,5 +22,15 @@ func TestTheDetailsHaveWhatScenariosLookFor(t *testing.T) {
 		g := ourGather(t, edits...)
 		g.publish(edits...)
 		g.says("", want, "!oc delete", "!STOCK")
+	}
+}
+
+func TestAStockClusterIsNotAskedForAFieldThatItsOperatorDoesNotWrite(t *testing.T) {
+	for value, advised := range map[string]bool{"other: 3": false, "replicas: many": true} {
+		g := stockGather(t)
+		g.replace(etcdResource, "replicas: 3", value)
+		if text, _ := g.run("explain", "--details", "--from-dir"); strings.Contains(text, "[InputUnreadable]") != advised {
+			t.Errorf("%s:\n%s", value, text)
+		}
 	}
 }

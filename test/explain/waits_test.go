@@ -261,6 +261,10 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		{edits{ft.Cordoned(ft.B), ft.HostDead(ft.B, 5*time.Minute)}, changes{rebooting(5 * time.Minute)}, `^HEALTHY: node node-b updating[^>]*$`},
 		{edits{ft.Cordoned(ft.B), ft.HostDead(ft.B, time.Hour)}, changes{rebooting(time.Hour)}, `^AT RISK: .*its Node is NotReady`},
 		{nil, changes{degraded("GuardControllerDegraded: Missing operand on node old-1")}, `about old-1, which no longer exists`},
+		{nil, changes{degraded("ADegraded: etcd-peer-nodx-b is not valid for 192.0.2.11")}, `^AT RISK: ADegraded for node-b: `},
+		{nil, changes{degraded("ADegraded: missing secrets: etcd-peer-old-1, etcd-peer-node-b"), func(g *gather) {
+			g.replace(etcdResource, "nodeStatuses:\n", "nodeStatuses:\n  - {nodeName: old-1, currentRevision: 1}\n")
+		}}, `about old-1, which no longer exists`},
 		{nil, changes{degraded("EtcdBackupsDegraded: failing"), func(g *gather) {
 			g.replace(etcdResource, "conditions:\n", "conditions:\n  - {type: EtcdDiskSlow, status: 'True'}\n")
 		}}, `^HEALTHY`},

@@ -26,8 +26,8 @@ var (
 	prompt = regexp.MustCompile(`(?m)^(?:(?:(?:[\w\[(~].*)?[$#%>❯] +)?(?:oc|kubectl|omc|omg|cat) .*|(?:\$|[\w\[].*[$#]) ?|\x60{3}\w*)$`)
 	// pasted undoes what terminals and browsers make of line ends and spaces.
 	pasted = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u00a0", " ")
-	// forPeople matches the tables of `oc get`, and `oc describe`.
-	forPeople = regexp.MustCompile(`(?m)^(NAME(SPACE)? {2,}[A-Z]|Name: {2,})`)
+	// forPeople matches `oc describe` and the tables of `oc get`, also when reformatted; of Nodes and pods also a bare row.
+	forPeople = regexp.MustCompile(`(?m)^Name: {2,}|^[ \t]*((NAME(SPACE)?|LAST SEEN)[ \t]+[A-Z]{2}|\S+[ \t]+((Not)?Ready\S*|\d+/\d+)[ \t].*[ \t]\d+[smhdy])`)
 	// answerStart matches where each JSON answer of etcdctl begins.
 	answerStart = regexp.MustCompile(`(?m)^(\{\s*"header"|\[\s*\{\s*"[Ee]ndpoint")`)
 	// ofSidecar matches the logs of the other containers in etcd's pod. They have etcd's format.
@@ -99,7 +99,7 @@ func describe(head []byte) string {
 	case klogHead.Match(head):
 		return "the log of an operator or another Kubernetes component, with no line of etcd"
 	case forPeople.Match(head):
-		return "the output of oc without -o yaml"
+		return "a table of oc get, or other output of oc without -o yaml"
 	case head[0] == '{' || head[0] == '[':
 		return "JSON with no line of etcd and no whole object"
 	}
