@@ -137,8 +137,8 @@ func (p *Player) start() history.Start {
 	s := p.scenario
 	return history.Start{
 		Scenario: s.Name, Source: s.Source, Seed: p.config.Seed, PrivateEtcd: p.config.PrivateEtcd, EtcdVersion: p.config.EtcdVersion, ByHand: s.ByHand, FormerOperator: s.FormerOperator,
-		DefaultNodeMonitor: s.DefaultNodeMonitor,
-		ControlPlanes:      s.ControlPlanes, Victims: s.Chosen, LoadClients: s.Load.Clients, LoadWrites: s.Load.Writes,
+		DefaultNodeMonitor: s.DefaultNodeMonitor, Unreliable: s.Unreliable,
+		ControlPlanes: s.ControlPlanes, Victims: s.Chosen, LoadClients: s.Load.Clients, LoadWrites: s.Load.Writes,
 		MaxWriteGap: time.Duration(s.MaxWriteGap), MinVoters: s.MinVoters, Gone: s.Gone,
 		Release: s.Release, Unfinished: s.Unfinished, Delayed: s.Delayed, Assertions: s.Assertions(), Alerts: s.Alerts,
 	}

@@ -140,6 +140,8 @@ type Start struct {
 	ByHand      bool   `json:"byHand,omitempty"`
 	// DefaultNodeMonitor: the Node of a dead host is NotReady after 50 s, and not after 16 s.
 	DefaultNodeMonitor bool `json:"defaultNodeMonitor,omitempty"`
+	// Unreliable: some of the operator's requests are up to a second late.
+	Unreliable bool `json:"unreliable,omitempty"`
 	// Delayed says that the bootstrap host becomes a node.
 	Delayed bool `json:"delayed,omitempty"`
 	// FormerOperator says that another operator has installed the cluster.

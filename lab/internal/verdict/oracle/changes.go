@@ -26,8 +26,9 @@ type change struct {
 	action string
 	// member is who was added, promoted or removed, from the last sample that has it.
 	member facts.Member
-	// After lo and not after hi it was done. sent is lo, or when its call was sent if that was held back.
+	// After lo and not after hi it was done. sent and held are the results of sentAt.
 	sent, lo, hi  time.Duration
+	held          bool
 	before, after facts.Facts
 	// decided is the pass that decided it, nil if none did or a person did it by hand.
 	decided *history.Pass
@@ -66,7 +67,8 @@ func (j *judge) between(before, after facts.Facts) []change {
 	var changes []change
 	note := func(action string, m facts.Member) {
 		c := change{action: action, member: m, lo: before.MembersAt, hi: after.MembersAt, before: before, after: after}
-		c.sent, c.byHand = j.sentAt(action, c.lo), j.byHand(c)
+		c.sent, c.held = j.sentAt(action, c.lo)
+		c.byHand = j.byHand(c)
 		if !c.byHand {
 			c.decided = j.decider(c)
 			c.byHand = c.decided == nil && j.mayBeDoing(c.hi)
@@ -161,7 +163,7 @@ func (j *judge) changes() {
 		}
 		if c.decided == nil {
 			undecided = append(undecided, faultAt(times(c.hi), "%s, and no pass decided that", c))
-		} else if last != nil && last.decided != nil && !shows(c.decided, *last) && (last.sent == last.lo || c.decided.At > last.hi) {
+		} else if last != nil && last.decided != nil && !shows(c.decided, *last) && (!last.held || c.decided.At > last.hi) {
 			blind = append(blind, faultAt(times(c.decided.At, last.hi, c.hi), "%s by a pass of %s that did not see that %s", c, seconds(c.decided.At), last))
 		}
 		last = c

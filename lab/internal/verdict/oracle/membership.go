@@ -111,7 +111,7 @@ func (j *judge) joining() {
 	for _, m := range samples[0].Members {
 		known[m.ID] = true
 	}
-	wasLearner, late := map[string]bool{}, j.addedLate()
+	wasLearner, adds := map[string]bool{}, j.adds()
 	var uninvited, together, unhooked, unguarded []fault
 	before := samples[0]
 	promotions := 0
@@ -120,7 +120,7 @@ func (j *judge) joining() {
 		for _, m := range f.Members {
 			switch {
 			case m.Learner:
-				if late[m.ID] == 0 {
+				if !adds[m.ID].held {
 					learners++
 				}
 				wasLearner[m.ID] = true
@@ -132,8 +132,8 @@ func (j *judge) joining() {
 				wasLearner[m.ID] = false
 				promotions++
 				after, read := readAfter(samples[i:], f.MembersAt)
-				sent := j.sampleAt(j.sentAt(history.PromoteLearner, before.At))
-				if why := unfit(sent, after, m); read && why != "" {
+				sent, _ := j.sentAt(history.PromoteLearner, before.At)
+				if why := unfit(j.sampleAt(sent), after, m); read && why != "" {
 					unhooked = append(unhooked, faultAt(times(f.MembersAt), "%s at %s: %s", label(m), seconds(f.MembersAt), why))
 				}
 				if read && j.lacksGuard(before, m) && j.lacksGuard(after, m) {

@@ -42,7 +42,7 @@ func machineKey(m facts.Machine) string { return m.Name + " " + m.UID }
 func (j *judge) hooks() {
 	hadHook, deletingWithout, bare := map[string]bool{}, map[string]bool{}, newLasting(hookGrace)
 	var early, regained, missing []fault
-	found, late := map[string]bool{}, j.addedLate()
+	found, adds := map[string]bool{}, j.adds()
 	for _, f := range j.fresh(true) {
 		for _, machine := range f.Machines {
 			if !machine.ControlPlane() {
@@ -59,9 +59,7 @@ func (j *judge) hooks() {
 			}
 			// The members were read after the Machine: whoever is still one was one when
 			// the hook was gone.
-			on := slices.DeleteFunc(f.MembersOn(machine), func(m facts.Member) bool {
-				return m.Learner && late[m.ID] > 0 && !j.sampleAt(late[m.ID]).MachineNamed(machine.Name).Deleting
-			})
+			on := slices.DeleteFunc(f.MembersOn(machine), func(m facts.Member) bool { return m.Learner && j.deletedMeanwhile(adds[m.ID], machine.Name) })
 			if machine.Deleting && !machine.Hooked && hadHook[key] && len(on) > 0 && !byScenario && !found[key] {
 				found[key] = true
 				early = append(early, faultAt(times(f.At), "%s at %s, when %s was still a member", machine.Name, seconds(f.At), label(on[0])))
