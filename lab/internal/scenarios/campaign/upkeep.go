@@ -57,7 +57,12 @@ func (w *walker) fragment() {
 	w.recovered()
 	// The operator defragments from 100 MiB on.
 	w.step("fragment: {megabytes: 106}")
-	w.await(nil, work, func() { w.step("wait: {until: 'all(members, .healthy and .databaseBytes < 60e6)', within: 6m}") })
+	done := "all(members, .healthy and .databaseBytes < 60e6)"
+	if w.unreliable {
+		// After a call without an answer, the operator pauses for an hour (rule R18.1).
+		done += ` or condition("DefragControllerDegraded").reason == "DefragmentationFailed"`
+	}
+	w.await(nil, work, func() { w.step("wait: {until: '%s', within: 6m}", done) })
 }
 
 func (w *walker) mayOutdate() bool { return w.room() && !w.isOpen("outdate the guards") }

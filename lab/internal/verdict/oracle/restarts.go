@@ -127,7 +127,8 @@ func (j *judge) firstRevision() int {
 // othersAlive counts the other voters that are healthy, or would be without the scenario.
 func (j *judge) othersAlive(r restart) int {
 	// A fault of one host can leave the others without a leader.
-	leaderless := noVoterServes(r.sample) &&
+	voters, healthy := r.sample.Voters()
+	leaderless := healthy < facts.Quorum(voters) &&
 		slices.ContainsFunc(r.sample.Members, func(m facts.Member) bool { return j.during(history.HostDown, m.Name, r.sample.At, lossGrace) })
 	alive := 0
 	for _, other := range r.sample.Members {
