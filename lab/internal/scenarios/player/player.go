@@ -250,13 +250,15 @@ func (p *Player) takeSteps(ctx context.Context) error {
 // awaitWhole waits until every member is where it belongs.
 func (p *Player) awaitWhole(ctx context.Context) error {
 	var missing []string
+	began := p.writer.Now()
 	err := p.await(ctx, "the cluster is whole again", finallyDeadline, func(f facts.Facts) (bool, error) {
 		missing = f.Missing(!p.scenario.ByHand)
 		if !p.scenario.ByHand && f.Revision == 0 {
 			// A single node has no guard to wait for.
 			missing = append(missing, "the operator has reported no revision")
 		}
-		return len(missing) == 0, nil
+		// An earlier sample may lack the last steps.
+		return len(missing) == 0 && f.ObjectsAt >= began, nil
 	})
 	if err != nil {
 		return fmt.Errorf("%w: %s", err, strings.Join(missing, "; "))

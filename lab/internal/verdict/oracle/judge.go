@@ -199,7 +199,8 @@ func (j *judge) dark(gap history.Gap) bool {
 	})
 }
 
-// withoutQuorum: the objects were not seen while the scenario kept a majority of the members down, and none could change.
+// withoutQuorum: the scenario kept a majority of the members down, so nothing could change that etcd stores. A member that
+// restarts meanwhile answers nothing.
 func (j *judge) withoutQuorum(gap history.Gap) bool {
 	down := map[string]bool{}
 	for _, i := range j.Intervals {
@@ -207,7 +208,7 @@ func (j *judge) withoutQuorum(gap history.Gap) bool {
 			down[i.Subject] = true
 		}
 	}
-	return gap.Of == "objects" && !j.Start.PrivateEtcd && 2*len(down) > j.Start.ControlPlanes
+	return (gap.Of == "members" || !j.Start.PrivateEtcd) && 2*len(down) > j.Start.ControlPlanes
 }
 
 // afterLastSample is the time at the end in which the recording was closed.
