@@ -346,7 +346,7 @@ func (w *walker) there(h *host) {
 // settle waits until all is whole.
 func (w *walker) settle() {
 	w.step("wait: {until: 'healthyVoters == %[1]d and len(members) == %[1]d and len(machines) == %[1]d and none(machines, .deleting) "+
-		"and all(machines, .hooked) and count(guards, .ready) == %[1]d', within: 6m}", w.size)
+		"and all(machines, .hooked) and count(guards, .ready and not .deleting) == %[1]d', within: 6m}", w.size)
 	w.leave, w.fragile, w.least = nil, false, w.size
 	for _, h := range w.stay {
 		h.fresh, h.stripped, h.votes, h.unguarded = false, false, true, false
