@@ -66,7 +66,8 @@ var kinds = [][2]string{
 }
 
 // Kinds returns all codes of findings.
-func Kinds() (all []Kind) {
+func Kinds() []Kind {
+	var all []Kind
 	for _, k := range kinds {
 		all = append(all, Kind{Code: k[0], When: k[1]})
 	}

@@ -113,7 +113,8 @@ func (c *cluster) tally(l *Log, kind EventKind) tally {
 	return t
 }
 
-func (c *cluster) tallies(logs []*Log, kind EventKind) (all []tally) {
+func (c *cluster) tallies(logs []*Log, kind EventKind) []tally {
+	var all []tally
 	for _, l := range logs {
 		all = append(all, c.tally(l, kind))
 	}
@@ -124,7 +125,8 @@ func (c *cluster) tallies(logs []*Log, kind EventKind) (all []tally) {
 	return all
 }
 
-func logEvents(c *cluster) (found []Finding) {
+func logEvents(c *cluster) []Finding {
+	var found []Finding
 	logs := slices.SortedFunc(slices.Values(c.Logs), func(a, b *Log) int { return cmp.Compare(a.Member, b.Member) })
 	for _, rule := range logRules {
 		if rule.kind == Restart && !c.HostFiles {

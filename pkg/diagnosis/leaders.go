@@ -71,7 +71,8 @@ func noLeader(c *cluster) []Finding {
 }
 
 // falseVoters finds listed voters that Raft has as learners. Only hosts can tell, and they tell the operator.
-func falseVoters(c *cluster) (found []Finding) {
+func falseVoters(c *cluster) []Finding {
+	var found []Finding
 	for _, m := range c.members {
 		if m.falseVoter {
 			why := reason.Finding{Reason: reason.FalseVoter, Subject: m.name}
@@ -85,7 +86,8 @@ func falseVoters(c *cluster) (found []Finding) {
 }
 
 // votersThatLearn finds members that contradict the member list. One that is new may have been promoted in between.
-func votersThatLearn(c *cluster) (found []Finding) {
+func votersThatLearn(c *cluster) []Finding {
+	var found []Finding
 	for _, m := range c.voters() {
 		source := SourceStatus
 		if m.health != nil && m.health.OfLearner() {

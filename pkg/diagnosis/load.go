@@ -44,7 +44,8 @@ var latencyRules = []struct {
 	{MetricRoundTrip, peerNetwork, "network round trips", "check the network between the control-plane nodes", 50 * time.Millisecond, 150 * time.Millisecond},
 }
 
-func latencies(c *cluster) (found []Finding) {
+func latencies(c *cluster) []Finding {
+	var found []Finding
 	for _, rule := range latencyRules {
 		f, worst := Finding{Code: rule.code, Severity: Info, Remedy: rule.remedy}, time.Duration(0)
 		var slow, risky []string
@@ -72,7 +73,8 @@ const maxBacklog = 5000
 
 // membersBehind finds voters that run, but lag. The rows are read one after the other, so the indexes of two members
 // differ a little under load.
-func membersBehind(c *cluster) (found []Finding) {
+func membersBehind(c *cluster) []Finding {
+	var found []Finding
 	for _, m := range c.voters() {
 		s := m.status
 		if s == nil || s.ClusterID != c.id || s.Leader == 0 || s.AppliedIndex == 0 {

@@ -33,7 +33,8 @@ func (c *cluster) severityOf(a Alert) Severity {
 	return warnIf(a.Severity != "info" && a.Severity != "none" && (!a.OfHost || harmsEtcd.MatchString(a.Name)))
 }
 
-func alerts(c *cluster) (found []Finding) {
+func alerts(c *cluster) []Finding {
+	var found []Finding
 	sorted := slices.SortedStableFunc(slices.Values(c.Alerts), func(a, b Alert) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Severity, b.Severity), cmp.Compare(a.Subject, b.Subject))
 	})

@@ -156,7 +156,8 @@ func (c *cluster) logsSince(node string, at time.Time) bool {
 }
 
 // loggedTroubles gives one finding for each sign.
-func loggedTroubles(c *cluster) (found []Finding) {
+func loggedTroubles(c *cluster) []Finding {
+	var found []Finding
 	for i := range signs {
 		s := &signs[i]
 		all := slices.DeleteFunc(slices.Clone(c.troubles), func(t trouble) bool {
