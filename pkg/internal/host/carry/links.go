@@ -164,7 +164,11 @@ func (l *link) take(s Sample, now time.Time, took time.Duration) (pause time.Dur
 		// Beside that much delay, the kernel also retransmits what was not lost.
 		l.strike(facts.WeakDelay, now, delayedSamples)
 	case s.Connect == AfterLoss, answered && s.Resent >= paddingBytes/5:
-		l.strike(facts.WeakLoss, now, lossySamples)
+		if l.strike(facts.WeakLoss, now, lossySamples); answered {
+			// Large packets do pass, so any stalls were chance.
+			l.blameUntil(facts.WeakLoss, l.until[facts.WeakSize])
+			delete(l.until, facts.WeakSize)
+		}
 	case !answered && s.Connect == AtOnce:
 		// Small packets have passed in both directions, and large ones have not.
 		l.strike(facts.WeakSize, now, stalledSamples)

@@ -78,6 +78,19 @@ func flapping(down, every time.Duration) network {
 	return func(at time.Duration) Sample { return between(0, down, always(timeout))(at % every) }
 }
 
+func TestALossyLinkThatHasStalledByChanceIsNotCalledNarrowForLong(t *testing.T) {
+	stalls := Sample{Err: os.ErrDeadlineExceeded, Took: stepTimeout, Connect: AtOnce, Resent: 9000}
+	found := measure(t, 200, between(time.Minute, 100*time.Second, func(at time.Duration) Sample {
+		if at < 90*time.Second {
+			return stalls
+		}
+		return Sample{Took: linkDeadline / 2, Resent: paddingBytes / 2}
+	}))
+	if found[89] != facts.WeakSize || found[96] != facts.WeakLoss || found[145] != facts.WeakLoss {
+		t.Errorf("got %q, then %q and %q", found[89], found[96], found[145])
+	}
+}
+
 func TestAHalfBrokenLinkIsNamedAndTheNameDoesNotFlap(t *testing.T) {
 	for name, test := range map[string]struct {
 		network network
