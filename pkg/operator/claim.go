@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -34,7 +35,9 @@ type claim struct {
 	clock    clock.PassiveClock
 	// began is the time of the first attempt.
 	began time.Time
-	done  bool
+	// claimed names the objects that need no further attempt. Beside a slow member, one attempt is too short for all.
+	claimed []string
+	done    bool
 }
 
 // Observe implements pass.Observer.
@@ -63,10 +66,16 @@ func (c *claim) annotate(ctx context.Context) error {
 		return err
 	}
 	var errs []error
-	note := func(_ any, err error) {
+	once := func(object string, write func() (any, error)) {
+		if slices.Contains(c.claimed, object) {
+			return
+		}
+		_, err := write()
 		// A role or an admission policy may refuse this write, and accept the predecessor's. To wait for ever would stop
 		// all repairs, so a refusal is waited out.
 		switch refused := apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err); {
+		case err == nil:
+			c.claimed = append(c.claimed, object)
 		case refused && c.clock.Since(c.began) < lateWriteLimit:
 			errs = append(errs, fmt.Errorf("%w; allow the operator to set the %s annotation, or it waits until %s",
 				err, claimAnnotation, c.began.Add(lateWriteLimit).UTC().Format(time.RFC3339)))
@@ -77,14 +86,20 @@ func (c *claim) annotate(ctx context.Context) error {
 	const merge = types.MergePatchType
 	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, claimAnnotation, c.identity)
 	options, core := metav1.PatchOptions{FieldManager: name}, c.kube.CoreV1()
-	note(c.kube.PolicyV1().PodDisruptionBudgets(operandNamespace).Patch(ctx, "etcd-guard-pdb", merge, patch, options))
-	note(core.ConfigMaps(operandNamespace).Patch(ctx, observe.OpenCallsName, merge, patch, options))
+	once("budget", func() (any, error) {
+		return c.kube.PolicyV1().PodDisruptionBudgets(operandNamespace).Patch(ctx, "etcd-guard-pdb", merge, patch, options)
+	})
+	once("open calls", func() (any, error) {
+		return core.ConfigMaps(operandNamespace).Patch(ctx, observe.OpenCallsName, merge, patch, options)
+	})
 	guards, err := core.Pods(operandNamespace).List(ctx, metav1.ListOptions{LabelSelector: "app=guard"})
 	if err != nil {
 		return err
 	}
 	for _, guard := range guards.Items {
-		note(core.Pods(operandNamespace).Patch(ctx, guard.Name, merge, patch, options))
+		once("pod "+guard.Name+" "+string(guard.UID), func() (any, error) {
+			return core.Pods(operandNamespace).Patch(ctx, guard.Name, merge, patch, options)
+		})
 	}
 	return errors.Join(errs...)
 }

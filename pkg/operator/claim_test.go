@@ -51,7 +51,7 @@ func TestNothingIsKnownOfLateWritesUntilAllIsClaimed(t *testing.T) {
 	}{
 		{"unmanaged", pass.ErrUnmanaged, nil, nil, true, 0},
 		{"a write fails", nil, errors.New("timeout"), all, true, 1},
-		{"all is claimed", nil, nil, all, false, 0},
+		{"the rest is claimed", nil, nil, all[2:], false, 0},
 		{"later", nil, nil, nil, false, 0},
 	} {
 		unmanaged, fails, patched = step.unmanaged, step.fails, nil
