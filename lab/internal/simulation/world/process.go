@@ -7,8 +7,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/apiserver"
@@ -180,8 +182,10 @@ func (w *world) throughEtcd(ctx context.Context, writes bool, serve func()) erro
 		var address string
 		var connection context.Context
 		if err := w.Await(ctx, func() (bool, error) {
-			// The order of a map is random.
-			for _, address = range w.voterAddresses() {
+			// Each gets the same share, as with gRPC's round robin. The order of a small map favors one entry.
+			voters := slices.Collect(maps.Values(w.voterAddresses()))
+			for _, i := range rand.Perm(len(voters)) {
+				address = voters[i]
 				if h := w.hostAt(address); h != nil && h.gateway != nil && w.At(address) != nil {
 					connection = h.gateway.ctx
 					return true, nil

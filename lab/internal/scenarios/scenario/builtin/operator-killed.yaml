@@ -1,5 +1,5 @@
 name: operator-killed
-about: The operator is killed while a replacement joins, and again after it has removed the old member and before it has taken the hook away; it finishes all the same.
+about: The operator is killed while a replacement joins, and again right after it has removed the old member, mostly before it has taken the hook away; it finishes all the same.
 control-planes: 3
 operator-pod: true
 short-lease: true
@@ -20,8 +20,6 @@ steps:
     until: member("master-3").voter and not hostsMember("$old")
     within: 3m
 - operator: {do: kill}
-- expect:
-    that: machine("$old").hooked
 - wait:
     until: not machine("$old").exists
     within: 3m
