@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/openshift/library-go/pkg/controller/controllercmd"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -64,13 +65,15 @@ type hedgedTransport struct {
 	next  http.RoundTripper
 }
 
-// mayBeRepeated is true for small reads, for updates, which have a resourceVersion, and for server-side apply.
+// mayBeRepeated is true for small reads, for server-side apply, and for updates and the merge patch of the conditions, which
+// have a resourceVersion.
 func mayBeRepeated(r *http.Request) bool {
 	if r.Method == http.MethodGet {
 		return !r.URL.Query().Has("watch") && !r.URL.Query().Has("limit")
 	}
 	applies := r.Method == http.MethodPatch && strings.HasPrefix(r.Header.Get("Content-Type"), "application/apply-patch")
-	return r.GetBody != nil && (applies || r.Method == http.MethodPut)
+	conditions := strings.HasSuffix(r.URL.Path, "/etcds/cluster/status") && r.Header.Get("Content-Type") == string(types.MergePatchType)
+	return r.GetBody != nil && (applies || conditions || r.Method == http.MethodPut)
 }
 
 // RoundTrip returns the first answer. It gives up no attempt before that, since the API server may only be slow.

@@ -35,8 +35,8 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 	const timeout, hangs = 10 * time.Second, time.Hour
 	twoHang := []time.Duration{hangs, hangs, 0}
 	for name, test := range map[string]struct {
-		method, query, content string
-		dead                   bool
+		method, path, query, content string
+		dead                         bool
 		// others is how many repeats of other requests are in flight.
 		others   int32
 		takes    []time.Duration
@@ -46,6 +46,8 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 		"a read":                 {method: "GET", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
 		"an update":              {method: "PUT", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
 		"an apply":               {method: "PATCH", content: "application/apply-patch+yaml", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
+		"the conditions":         {method: "PATCH", path: "etcds/cluster/status", content: "application/merge-patch+json", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
+		"another merge patch":    {method: "PATCH", content: "application/merge-patch+json", takes: twoHang, want: timeout, attempts: 1},
 		"the API server is slow": {method: "GET", takes: []time.Duration{time.Second}, want: time.Second, attempts: 3},
 		"all hang":               {method: "GET", takes: []time.Duration{hangs}, want: timeout, attempts: maxAttempts},
 		"too many are in flight": {method: "GET", others: maxRepeats - 1, takes: twoHang, want: timeout, attempts: 2},
@@ -64,7 +66,7 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 			h.see(&s)
 			ctx, cancel := context.WithTimeout(t.Context(), timeout)
 			defer cancel()
-			request, err := http.NewRequestWithContext(ctx, test.method, "https://api.invalid/?"+test.query, strings.NewReader("body"))
+			request, err := http.NewRequestWithContext(ctx, test.method, "https://api.invalid/"+test.path+"?"+test.query, strings.NewReader("body"))
 			if err != nil {
 				t.Fatal(err)
 			}
