@@ -95,11 +95,21 @@ func (c *Cluster) register(what *command) []byte {
 	return binary.BigEndian.AppendUint32(nil, uint32(len(c.commands)-1))
 }
 
-// Kill ends the process. It may be called on nil, as may Exited and Serves.
+// Kill ends the process. It may be called on nil, as may Stop, Exited and Serves.
 func (s *Server) Kill() {
 	if s != nil {
 		s.exited = true
 	}
+}
+
+// Stop is Kill after SIGTERM, on which a leader first hands over to a voter that it is connected with.
+func (s *Server) Stop() {
+	if !s.Exited() && s.Leader() == s.ID {
+		to := facts.First(s.members, func(m etcdclient.Member) bool { return m.ID != s.ID && !m.Learner && !s.streamTo(m.ID).connected.IsZero() })
+		s.raft.TransferLeader(uint64(to.ID))
+		s.cluster.settle()
+	}
+	s.Kill()
 }
 
 // Exited reports whether it was killed, or has learned that it was removed.

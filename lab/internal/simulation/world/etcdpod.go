@@ -71,7 +71,7 @@ func (h *host) stopEtcdPod(ctx context.Context, pod *etcdPod, replaced bool) {
 		<-served
 	}
 	h.Do(func() {
-		pod.etcd.Kill()
+		pod.etcd.Stop()
 		pod.process.kill()
 		if pod.health.kill(); h.pod == pod {
 			h.pod, h.busyUntil = nil, time.Now().Add(about(2*time.Second))
