@@ -105,7 +105,9 @@ func (s *Server) Kill() {
 // Stop is Kill after SIGTERM, on which a leader first hands over to a voter that it is connected with.
 func (s *Server) Stop() {
 	if !s.Exited() && s.Leader() == s.ID {
-		to := facts.First(s.members, func(m etcdclient.Member) bool { return m.ID != s.ID && !m.Learner && !s.streamTo(m.ID).connected.IsZero() })
+		to := facts.First(s.members, func(m etcdclient.Member) bool {
+			return m.ID != s.ID && !m.Learner && !s.streamTo(m.ID).connected.IsZero()
+		})
 		s.raft.TransferLeader(uint64(to.ID))
 		s.cluster.settle()
 	}
