@@ -48,9 +48,6 @@ type Pass struct {
 	Rollout    RolloutDecision
 	Defrag     struct{ MoveLeaderTo MemberID }
 	Leader     struct{ To MemberID }
-
-	// Seen is all of Snapshot as it was written, in the order in which it was read.
-	Seen json.RawMessage `json:"-"`
 }
 
 // MovesLeaderTo reports whether the pass decided to transfer leadership to a member, for whatever reason.
@@ -94,107 +91,22 @@ const (
 	HealthBad
 )
 
-// Hook is the operator's hook on a Machine as the operator saw it.
-type Hook int
-
-// The values of Hook.
-const (
-	HookMissing Hook = iota
-	HookPresent
-	HookWrongOwner
-)
-
 // PassSnapshot is what a pass saw.
 type PassSnapshot struct {
 	ObservedAt time.Time
 	MemberList Fact
 	Members    []PassMember
-	Leader     MemberID
-	Links      []PassLink
-	// OpenCalls are calls to etcd that may still land.
-	OpenCalls []json.RawMessage
-
-	MachineAPI, MachineList, NodeList Fact
-
-	Machines []PassMachine
-	Nodes    []PassNode
-	Desired  struct {
-		Replicas int
-		Source   string
-	}
-	Topology                                        string
-	ExternalEtcd, BootstrapComplete, VersionCurrent Fact
-
-	EndpointsKnown Fact
-	Endpoints      []string
-	LatestRevision int
-	APIServers     Fact
-	GuardList      Fact
-	Guards         []PassGuard
-	Budget         PassBudget
-	Hold           PassHold
+	// BootstrapComplete says that the installation is over.
+	BootstrapComplete Fact
 }
-
-// PassLink says whether a pass knew that one member can connect to the peer port of another.
-type PassLink struct {
-	From, To MemberID
-	Reaches  Fact
-}
-
-// PassHold is an administrator's hold as a pass saw it.
-type PassHold struct{ InForce bool }
 
 // PassMember is a member as a pass saw it.
 type PassMember struct {
 	ID               MemberID
 	Name             string
-	PeerURLs         []string
-	PeerAddresses    []string
 	Started, Learner bool
 	Health           Health
-	Corrupt, NoSpace Fact
-	AppliedIndex     uint64
-	// Weakness is why its host says that it cannot carry the quorum.
-	Weakness string
-}
-
-// PassMachine is a control-plane Machine as a pass saw it.
-type PassMachine struct {
-	Name, UID, Phase string
-	Deleting         bool
-	NodeRef          string
-	Addresses        []string
-	Hook             Hook
-}
-
-// PassNode is a Node, and the etcd pod on it, as a pass saw it.
-type PassNode struct {
-	Name               string
-	Present            Fact
-	ControlPlane       bool
-	Ready              Fact
-	Cordoned, Deleting bool
-	Hold               PassHold
-	Addresses          []string
-	Etcd               struct {
-		Present, ContainerRunning, ContainerReady, Ready Fact
-		// Cause is what the host itself says.
-		Cause string
-	}
-}
-
-// PassGuard is a guard pod as a pass saw it.
-type PassGuard struct {
-	Node, Phase               string
-	Ready, Deleting, Outdated bool
-}
-
-// PassBudget is the disruption budget as a pass saw it.
-type PassBudget struct {
-	Present            Fact
-	MinAvailable       int
-	Observed           bool
-	DisruptionsAllowed int
+	Corrupt          Fact
 }
 
 // Finding is the rule and the Reason of something decided, and what it is about.
@@ -211,7 +123,6 @@ const (
 	AddLearner     = "AddLearner"
 	PromoteLearner = "PromoteLearner"
 	RemoveMember   = "RemoveMember"
-	UpdatePeerURL  = "UpdatePeerURL"
 )
 
 // Target is what an action on the member list is about.
@@ -234,7 +145,6 @@ type MembershipDecision struct {
 		Target
 		Finding
 	}
-	ClusterID, MemberDigest uint64
 }
 
 // MembershipRefusal is a change of the member list that a pass refused.
@@ -248,7 +158,6 @@ type MembershipRefusal struct {
 const (
 	NoAction   = "None"
 	AddHook    = "AddHook"
-	RepairHook = "RepairHook"
 	RemoveHook = "RemoveHook"
 )
 
@@ -426,14 +335,12 @@ var errNoPass = errors.New("it is no pass")
 
 func parsePass(line []byte) (Pass, error) {
 	var pass Pass
-	var seen struct{ Snapshot json.RawMessage }
-	if err := errors.Join(json.Unmarshal(line, &pass), json.Unmarshal(line, &seen)); err != nil {
+	if err := json.Unmarshal(line, &pass); err != nil {
 		return Pass{}, err
 	}
 	if pass.Snapshot.ObservedAt.IsZero() || pass.Membership.Action == "" {
 		return Pass{}, errNoPass
 	}
-	pass.Seen = seen.Snapshot
 	return pass, nil
 }
 

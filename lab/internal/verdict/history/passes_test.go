@@ -14,7 +14,7 @@ import (
 // passLine is a line as the operator writes it, of a pass that began so long
 // after began.
 func passLine(began time.Time, after time.Duration) string {
-	return fmt.Sprintf(`{"Snapshot":{"ObservedAt":%q,"ClusterID":9,"MemberList":true,"Members":[{"ID":255,"Name":"a","Learner":true,"Health":2,"UnhealthyFor":1500000000,"CannotServe":null}],"Leader":0,"GuardList":false},`+
+	return fmt.Sprintf(`{"Snapshot":{"ObservedAt":%q,"ClusterID":9,"MemberList":true,"Members":[{"ID":255,"Name":"a","Learner":true,"Health":2,"UnhealthyFor":1500000000,"CannotServe":null}],"Leader":0,"BootstrapComplete":false},`+
 		`"Membership":{"Action":"RemoveMember","Member":255,"Name":"a","Machine":"ma","Rule":"R6.1","Reason":"RemovingDeadMember","Subject":"a","Have":2,"Need":2,"Refused":[{"Action":"AddLearner","Node":"n","Rule":"R5.1","Reason":"OneChange"}]},`+
 		`"Hooks":{"Machines":[{"Machine":"ma","Action":"None","Refused":"RemoveHook","Rule":"R4.4","Reason":"HookHoldsMember"},{"Machine":"mb","Action":"AddHook","Refused":"None"}]},`+
 		`"Guard":{"Budget":"Set","MinAvailable":2,"Reason":"DrainsWait","Pods":[{"Node":"n","Action":"Create","Refused":""}]},"Rollout":{"Step":"None","Next":""}}`,
@@ -61,11 +61,11 @@ func TestAPassSaysWhatWasSeenAndDecided(t *testing.T) {
 		t.Errorf("it was at %s, process %d, number %d", p.At, p.Process, p.Number)
 	}
 	m := p.Snapshot.Members[0]
-	if m.ID != "ff" || m.Health != HealthBad || p.Snapshot.Leader != "" {
-		t.Errorf("the member is %+v, the leader %q", m, p.Snapshot.Leader)
+	if m.ID != "ff" || m.Health != HealthBad {
+		t.Errorf("the member is %+v", m)
 	}
-	if s := p.Snapshot; !True(s.MemberList) || False(s.MemberList) || !False(s.GuardList) || True(s.GuardList) || True(s.NodeList) || False(s.NodeList) {
-		t.Errorf("true, false and unknown are %v %v %v", s.MemberList, s.GuardList, s.NodeList)
+	if s := p.Snapshot; !True(s.MemberList) || False(s.MemberList) || !False(s.BootstrapComplete) || True(s.BootstrapComplete) || True(m.Corrupt) || False(m.Corrupt) {
+		t.Errorf("true, false and unknown are %v %v %v", s.MemberList, s.BootstrapComplete, m.Corrupt)
 	}
 	want := []Decided{
 		{Core: "membership", Action: RemoveMember, Object: "a", Finding: Finding{Rule: "R6.1", Reason: "RemovingDeadMember", Subject: "a", Have: 2, Need: 2}},
@@ -85,9 +85,6 @@ func TestAPassSaysWhatWasSeenAndDecided(t *testing.T) {
 	}
 	if diff := cmp.Diff([]bool{true, false, false, true, true, true, false}, acts); diff != "" {
 		t.Errorf("which of them change something (-want +got):\n%s", diff)
-	}
-	if want := `{"ObservedAt":`; !strings.HasPrefix(string(p.Seen), want) {
-		t.Errorf("what was seen begins with %.40s", p.Seen)
 	}
 }
 

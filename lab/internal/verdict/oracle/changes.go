@@ -201,9 +201,9 @@ func (c change) dead() bool {
 	if c.decided == nil {
 		return !c.member.Healthy
 	}
-	p := passJudge{Pass: c.decided}
-	subject, _ := p.member(c.decided.Membership.Member)
-	return !well(subject)
+	return !slices.ContainsFunc(c.decided.Snapshot.Members, func(m history.PassMember) bool {
+		return m.ID == c.decided.Membership.Member && well(m)
+	})
 }
 
 // shows reports whether the pass's own member list has the change.

@@ -1,7 +1,6 @@
 package oracle
 
 import (
-	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -141,42 +140,17 @@ func fact(holds bool) history.Fact { return &holds }
 // passOf is the pass that sees the sample.
 func passOf(f facts.Facts) history.Pass {
 	p := history.Pass{At: f.At}
-	s := &p.Snapshot
-	s.MemberList, s.MachineAPI, s.MachineList, s.NodeList, s.GuardList = fact(true), fact(true), fact(true), fact(true), fact(true)
-	s.BootstrapComplete, s.VersionCurrent, s.EndpointsKnown, s.APIServers, s.Topology, s.LatestRevision = fact(true), fact(true), fact(true), fact(false), "HighlyAvailable", 1
-	s.Desired.Replicas = f.Desired
-	s.Budget = history.PassBudget{Present: fact(true), MinAvailable: f.Budget.MinAvailable, Observed: true}
+	p.Snapshot.MemberList, p.Snapshot.BootstrapComplete = fact(true), fact(true)
 	for _, m := range f.Members {
 		health := history.HealthBad
 		if m.Healthy {
 			health = history.HealthGood
 		}
-		s.Members = append(s.Members, history.PassMember{
-			ID: history.MemberID(m.ID), Name: m.Name, PeerAddresses: []string{m.Address}, Started: true, Learner: m.Learner, Health: health,
-			Corrupt: fact(false), NoSpace: fact(false), AppliedIndex: 10_000,
+		p.Snapshot.Members = append(p.Snapshot.Members, history.PassMember{
+			ID: history.MemberID(m.ID), Name: m.Name, Started: true, Learner: m.Learner, Health: health, Corrupt: fact(false),
 		})
 	}
-	for _, m := range f.Machines {
-		hook := history.HookMissing
-		if m.Hooked {
-			hook = history.HookPresent
-		}
-		s.Machines = append(s.Machines, history.PassMachine{Name: m.Name, UID: m.UID, Deleting: m.Deleting, NodeRef: m.Node, Addresses: m.Addresses, Hook: hook})
-		p.Hooks.Machines = append(p.Hooks.Machines, history.HookVerdict{Machine: m.Name, Action: history.NoAction, Refused: history.NoAction, Finding: why})
-	}
-	for _, n := range f.Nodes {
-		node := history.PassNode{Name: n.Name, Present: fact(true), Ready: fact(true), Addresses: n.Addresses}
-		node.Etcd.ContainerRunning, node.Etcd.ContainerReady = fact(true), fact(f.Member(n.Name).ID != "")
-		s.Nodes = append(s.Nodes, node)
-	}
-	for _, g := range f.Guards {
-		s.Guards = append(s.Guards, history.PassGuard{Node: g.Node, Phase: "Running", Ready: g.Ready})
-		p.Guard.Pods = append(p.Guard.Pods, history.GuardVerdict{Node: g.Node, Action: history.KeepPod, Finding: why})
-	}
 	p.Membership = history.MembershipDecision{Action: history.Wait, Finding: why}
-	p.Guard.Budget, p.Guard.MinAvailable, p.Guard.Finding = history.KeepBudget, f.Budget.MinAvailable, why
-	p.Rollout.Step, p.Rollout.Finding = history.NoAction, why
-	p.Seen = json.RawMessage(fmt.Sprintf(`{"ObservedAt":%d,"Members":[{"ID":1,"AppliedIndex":%d}],"Nth":%d}`, f.At, f.At, f.At/second))
 	return p
 }
 
@@ -205,11 +179,6 @@ func decideNext(pass *history.Pass, now, next facts.Facts) {
 	for _, m := range now.Members {
 		if next.Member(m.Name).ID == "" {
 			decide(history.RemoveMember, m)
-		}
-	}
-	for i, v := range pass.Hooks.Machines {
-		if later := next.MachineNamed(v.Machine); later.Exists && now.MachineNamed(v.Machine).Hooked && !later.Hooked {
-			pass.Hooks.Machines[i].Action = history.RemoveHook
 		}
 	}
 }
@@ -363,14 +332,7 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		leaves     = "a restart for a new revision leaves a quorum"
 		revisions  = "no revision is made but for what the scenario changed"
 		reported   = "a condition names every deleting Machine, with a Reason"
-		unknown    = "passes act on nothing that they call unknown"
 		there      = "passes saw what was there"
-		removals   = "passes remove no voter that is needed"
-		joins      = "passes promote only who may vote"
-		takes      = "passes take no hook from a Machine that hosts a member"
-		guards     = "passes delete no guard of a healthy vote"
-		alike      = "the same facts give the same decision"
-		silent     = "no pass waits without a Reason"
 		turns      = "one operator acts at a time"
 	)
 	for name, test := range map[string]struct {
@@ -507,7 +469,7 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		"a promotion that was decided of another member":     {nil, func(w *world) { w.pass(19 * second).Membership.Member = "id-mb" }, decided, Broken, "md was promoted at 20.0 s"},
 		"a member added with another address than decided":   {nil, func(w *world) { w.pass(14 * second).Membership.PeerURL = "https://10.e:2380" }, decided, Broken, "md was added at 15.0 s"},
 		"passes that were not recorded":                      {nil, func(w *world) { w.Passes, w.HasPasses = nil, false }, decided, NotProven, "not recorded"},
-		"passes that were not recorded prove nothing else":   {nil, func(w *world) { w.Passes, w.HasPasses = nil, false }, unknown, NotProven, "not recorded"},
+		"passes that were not recorded prove nothing else":   {nil, func(w *world) { w.Passes, w.HasPasses = nil, false }, there, NotProven, "not recorded"},
 		"a removal by a pass that did not see the promotion": {nil, func(w *world) { w.pass(24 * second).Snapshot.Members[3].Learner = true }, one, Broken, "ma was removed at 25.0 s by a pass of 24.0 s that did not see that md was promoted"},
 		"a promotion by a pass that did not see the learner": {nil, func(w *world) {
 			pass := w.pass(19 * second)
@@ -582,32 +544,7 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 				f.EtcdConditions[0].Status = "False"
 			})
 		}, reported, Broken, "none named Machine ma"},
-		"a removal though the member list is not known":      {nil, func(w *world) { w.pass(24 * second).Snapshot.MemberList = nil }, unknown, Broken, "the one of 24.0 s: RemoveMember ma, though it did not know the member list"},
-		"a removal though Nodes are not known":               {nil, func(w *world) { w.pass(24 * second).Snapshot.NodeList = nil }, unknown, Broken, "the Nodes"},
-		"a removal though the Machine API may not work":      {nil, func(w *world) { w.pass(24 * second).Snapshot.MachineAPI = nil }, unknown, Broken, "whether the Machine API works"},
-		"a removal though Machines are not known":            {nil, func(w *world) { w.pass(24 * second).Snapshot.MachineList = nil }, unknown, Broken, "the Machines"},
-		"a removal in a topology that is not known":          {nil, func(w *world) { w.pass(24 * second).Snapshot.Topology = "" }, unknown, Broken, "the topology"},
-		"a removal before the bootstrap is known to be done": {nil, func(w *world) { w.pass(24 * second).Snapshot.BootstrapComplete = nil }, unknown, Broken, "bootstrap"},
-		"a removal without a desired number":                 {nil, func(w *world) { w.pass(24 * second).Snapshot.Desired.Replicas = 0 }, unknown, Broken, "how many members are desired"},
-		"a removal of a member of which nothing is known":    {nil, func(w *world) { w.pass(24 * second).Snapshot.Members[0].Health = history.HealthUnknown }, unknown, Broken, "how the member is"},
-		"a removal beside a voter of which nothing is known": {nil, func(w *world) { w.pass(24 * second).Snapshot.Members[1].Health = history.HealthUnknown }, unknown, Broken, "that voter mb is well"},
-		"a removal though endpoints are not known":           {nil, func(w *world) { w.pass(24 * second).Snapshot.EndpointsKnown = nil }, unknown, Broken, "the endpoints"},
-		"a promotion of a learner with an alarm":             {nil, func(w *world) { w.pass(19 * second).Snapshot.Members[3].NoSpace = nil }, unknown, Broken, "that the learner is well"},
-		"a promotion beside a voter that may be corrupt":     {nil, func(w *world) { w.pass(19 * second).Snapshot.Members[2].Corrupt = nil }, unknown, Broken, "that voter mc is well"},
-		"a promotion though the guards are not known":        {nil, func(w *world) { w.pass(19 * second).Snapshot.GuardList = nil }, unknown, Broken, "the guards"},
-		"a member added whose pod may not wait":              {nil, func(w *world) { w.pass(14 * second).Snapshot.Nodes[3].Etcd.ContainerReady = nil }, unknown, Broken, "that the etcd of node md waits to join"},
-		"a hook taken though members are not known":          {nil, func(w *world) { w.pass(26 * second).Snapshot.MemberList = nil }, unknown, Broken, "RemoveHook on Machine ma, though it did not know the members"},
-		"a hook given though the Machine API may not work": {nil, func(w *world) {
-			w.pass(8*second).Snapshot.MachineAPI, w.pass(8 * second).Hooks.Machines[1].Action = nil, history.AddHook
-		}, unknown, Broken, "AddHook on Machine mb, though it did not know that the Machine API works"},
-		"a guard deleted though an upgrade may be under way": {nil, func(w *world) {
-			w.pass(8*second).Snapshot.VersionCurrent, w.pass(8 * second).Guard.Pods[1].Action = nil, history.DeletePod
-		}, unknown, Broken, "the guard on mb is deleted, though it did not know that no upgrade"},
-		"a budget lowered though guards are not known": {nil, func(w *world) {
-			pass := w.pass(8 * second)
-			pass.Snapshot.GuardList, pass.Guard.Budget, pass.Guard.MinAvailable = nil, history.SetBudget, 1
-		}, unknown, Broken, "the budget is lowered to 1, though it did not know the guards"},
-		"a record with many lines that are not whole": {nil, func(w *world) { w.TornPasses = 3 }, unknown, NotProven, "3 lines"},
+		"a record with many lines that are not whole": {nil, func(w *world) { w.TornPasses = 3 }, there, NotProven, "3 lines"},
 		"a pass that saw a member that was never there": {nil, func(w *world) {
 			pass := w.pass(8 * second)
 			pass.Snapshot.Members = append(pass.Snapshot.Members, history.PassMember{ID: "id-mz", Learner: true})
@@ -637,34 +574,8 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 				w.second(2*second, time.Hour)
 				w.pause(second, 10*second, 0)
 			}, counts, Broken, "at 22.2 s"},
-		"a pass that removes a voter that desired needs": {nil, func(w *world) { w.pass(24 * second).Snapshot.Desired.Replicas = 4 }, removals, Broken, "ma is removed, which leaves 3 healthy voters of 4 desired"},
-		"a pass that removes a voter though few are healthy": {nil, func(w *world) {
-			for i := range 3 {
-				w.pass(24 * second).Snapshot.Members[i].Health = history.HealthBad
-			}
-		}, removals, Broken, "ma is removed, which leaves 1 healthy of 3 voters"},
-		"a pass that makes too many voters":               {nil, func(w *world) { w.pass(19 * second).Snapshot.Desired.Replicas = 2 }, joins, Broken, "which makes 4 voters of 2 desired"},
-		"a pass that promotes a learner that is behind":   {nil, func(w *world) { w.pass(19 * second).Snapshot.Members[3].AppliedIndex = 4999 }, joins, Broken, "5001 entries behind ma"},
-		"a pass that promotes on a Machine without hook":  {nil, func(w *world) { w.pass(19 * second).Snapshot.Machines[3].Hook = history.HookWrongOwner }, joins, Broken, "Machine md has no hook"},
-		"a pass that promotes on a deleting Machine":      {nil, func(w *world) { w.pass(19 * second).Snapshot.Machines[3].Deleting = true }, joins, Broken, "Machine md is deleting"},
-		"a pass that promotes somebody without a Machine": {nil, func(w *world) { w.pass(19 * second).Membership.Machine = "" }, joins, Broken, "has no Machine"},
-		"a pass that adds a member beside a learner":      {nil, func(w *world) { w.pass(14 * second).Snapshot.Members[2].Learner = true }, joins, Broken, "md is added beside mc"},
-		"a pass that takes a hook from a member":          {nil, func(w *world) { w.pass(8 * second).Hooks.Machines[0].Action = history.RemoveHook }, takes, Broken, "Machine ma loses the hook, and hosts ma"},
-		"a pass that takes a hook from a member that only its Node knows": {nil, func(w *world) {
-			w.pass(8 * second).Hooks.Machines[0].Action, w.pass(8 * second).Snapshot.Machines[0].Addresses = history.RemoveHook, nil
-		}, takes, Broken, "Machine ma loses the hook, and hosts ma"},
-		"a pass that gives a hook to a deleting Machine": {nil, func(w *world) { w.pass(8 * second).Hooks.Machines[0].Action = history.AddHook }, takes, Broken, "Machine ma gains the hook, and is deleting"},
-		"a pass that deletes the guard of a vote":        {nil, func(w *world) { w.pass(8 * second).Guard.Pods[1].Action = history.DeletePod }, guards, Broken, "the guard on mb is deleted, and protects mb"},
-		"two passes that saw the same and differ": {nil, func(w *world) {
-			w.pass(7 * second).Seen = json.RawMessage(`{"ObservedAt":1,"Members":[{"ID":1,"AppliedIndex":7},{"ID":2,"AppliedIndex":9}],"Nth":7}`)
-			w.pass(8 * second).Seen = json.RawMessage(`{"Nth":7,"Members":[{"ID":2,"AppliedIndex":5},{"ID":1,"AppliedIndex":6}],"ObservedAt":2}`)
-			w.pass(8 * second).Guard.MinAvailable = 1
-		}, alike, Broken, "those of 7.0 s and 8.0 s saw the same and decided otherwise"},
-		"a decision without a Reason":                     {nil, func(w *world) { w.pass(8 * second).Guard.Pods[0].Reason = "" }, silent, Broken, "guard Keep ma has no Reason or no rule"},
-		"a decision without a rule":                       {nil, func(w *world) { w.pass(8 * second).Rollout.Rule = "" }, silent, Broken, "rollout None"},
-		"a pass that finds nothing where a Machine waits": {nil, func(w *world) { w.pass(8 * second).Membership.Reason = "MembershipAsExpected" }, silent, Broken, "all is as expected, though Machine ma is deleting and hosts ma"},
-		"a Machine that stays":                            {stages()[:7], nil, gone, Broken, "it is still there"},
-		"a Machine that nobody came to delete":            {stages()[:1], nil, gone, NotProven, "nobody has deleted it"},
+		"a Machine that stays":                 {stages()[:7], nil, gone, Broken, "it is still there"},
+		"a Machine that nobody came to delete": {stages()[:1], nil, gone, NotProven, "nobody has deleted it"},
 		"a member that is ill in the end": {
 			append(stages(), stage{second, "b c D", "b c d", 2}), nil, whole, Broken, "md is not healthy"},
 		"a guard that is missing in the end": {nil, func(w *world) { w.Facts[len(w.Facts)-1].Guards = nil }, whole, Broken, "the guard of mb is not Ready"},
@@ -911,26 +822,7 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 		}},
 		"a pass that knows little and waits": {nil, func(w *world) {
 			s := &w.pass(8 * second).Snapshot
-			s.MemberList, s.MachineAPI, s.GuardList, s.Members = nil, nil, nil, nil
-		}},
-		"a budget that is raised though little is known": {nil, func(w *world) {
-			pass := w.pass(8 * second)
-			pass.Snapshot.GuardList, pass.Guard.Budget, pass.Guard.MinAvailable = nil, history.SetBudget, 3
-		}},
-		"a guard that is made anew": {nil, func(w *world) {
-			w.pass(8 * second).Guard.Pods[1].Action, w.pass(8 * second).Snapshot.Guards[1].Outdated = history.DeletePod, true
-		}},
-		"two passes that saw the same and agree": {nil, func(w *world) {
-			w.pass(7*second).Seen, w.pass(8*second).Seen = json.RawMessage(`{"Nth":7,"Version":1}`), json.RawMessage(`{"Version":2,"Nth":7}`)
-		}},
-		"two passes that saw ids which differ in the last digit": {nil, func(w *world) {
-			w.pass(7*second).Seen, w.pass(8*second).Seen = json.RawMessage(`{"ClusterID":9067496891261714039}`), json.RawMessage(`{"ClusterID":9067496891261714038}`)
-			w.pass(8 * second).Guard.MinAvailable = 1
-		}},
-		"a learner that is behind is another fact": {nil, func(w *world) {
-			w.pass(7 * second).Seen = json.RawMessage(`{"Members":[{"ID":1,"AppliedIndex":1},{"ID":2,"AppliedIndex":9000}]}`)
-			w.pass(8 * second).Seen = json.RawMessage(`{"Members":[{"ID":1,"AppliedIndex":8000},{"ID":2,"AppliedIndex":9000}]}`)
-			w.pass(8 * second).Guard.MinAvailable = 1
+			s.MemberList, s.Members = nil, nil
 		}},
 		"a sample of members that are behind": {nil, func(w *world) {
 			w.change(0, time.Hour, func(f *facts.Facts) { f.Lists[0].Applied = 9 })
@@ -1007,8 +899,6 @@ func TestWhatIsTakenOnTrustIsSaid(t *testing.T) {
 		"nothing happened between samples":            {nil, "between two samples", true},
 		"a bootstrap that was complete":               {nil, "(I12)", true},
 		"a bootstrap that was not complete":           {func(w *world) { w.pass(8 * second).Snapshot.BootstrapComplete = fact(false) }, "(I12)", false},
-		"no two passes that saw the same":             {nil, "(I7)", true},
-		"two passes that saw the same":                {func(w *world) { w.pass(8 * second).Seen = w.pass(9 * second).Seen }, "(I7)", false},
 		"evictions that were written down":            {nil, "evicted a guard", false},
 		"evictions of the scenario alone":             {func(w *world) { w.EvictionsWritten = false }, "evicted a guard", true},
 		"samples that could not read objects":         {func(w *world) { w.change(8*second, 9*second, func(f *facts.Facts) { f.ObjectsProblem = "busy" }) }, "in 4 samples", true},

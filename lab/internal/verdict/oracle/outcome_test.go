@@ -261,33 +261,6 @@ func TestALinkThatStaysCutNeedsItsAlert(t *testing.T) {
 	}
 }
 
-func TestAGuardMayGoBesideABrokenLinkIfTheOthersAreLinked(t *testing.T) {
-	for name, test := range map[string]struct {
-		// broken is the link that fails, in that direction.
-		broken, drained string
-		cordoned, may   bool
-	}{
-		"an end of the link":        {"mb mc", "mb", true, true},
-		"the bridge":                {"mb mc", "ma", true, false},
-		"an end that nobody drains": {"mb mc", "mb", false, false},
-		"without a broken link":     {"", "mb", true, false},
-	} {
-		pass := passOf(stage{members: "a b c", machines: "a b c", least: 3}.facts())
-		for i, from := range pass.Snapshot.Members {
-			if from.Name == test.drained {
-				pass.Snapshot.Nodes[i].Cordoned, pass.Guard.Pods[i].Action = test.cordoned, history.DeletePod
-			}
-			for _, to := range pass.Snapshot.Members {
-				link := history.PassLink{From: from.ID, To: to.ID, Reaches: fact(from.Name+" "+to.Name != test.broken)}
-				pass.Snapshot.Links = append(pass.Snapshot.Links, link)
-			}
-		}
-		if why := (&passJudge{Pass: &pass}).deletesNeededGuard(); (why == "") != test.may {
-			t.Errorf("%s: %q", name, why)
-		}
-	}
-}
-
 func TestOnlyAnAnswerRightAfterwardsShowsThatAMemberServes(t *testing.T) {
 	const at = time.Minute
 	for i, o := range []history.Operation{
