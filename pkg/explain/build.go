@@ -40,7 +40,7 @@ type Input struct {
 	Assumed []string
 	// Budgets are the disruption budgets besides the guards' own, of all namespaces; nil when they were not read.
 	Budgets []policyv1.PodDisruptionBudget
-	// Unread says why a part was not read, such as "there is no FILE". For the parts see restsOn.
+	// Unread says why a part was not read, such as "there is no FILE". For the parts see reason.Entry.RestsOn.
 	Unread map[string]string
 	// Faults are what could not be read or understood.
 	Faults   []error
@@ -331,7 +331,7 @@ func (b *builder) passing(g *Guard) Text {
 			drained.HealthyVoters, drained.Voters, facts.Quorum(drained.Voters))
 	}
 	for _, h := range b.Guard.Holds {
-		if blocksSome(h.Reason) {
+		if h.Reason.Is(reason.BlocksSomeDrains) {
 			lets += "; " + h.Message()
 		}
 	}

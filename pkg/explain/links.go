@@ -45,7 +45,7 @@ func (e *Explanation) LinksOutdated() bool {
 // spare returns the nodes whose drain the operator lets pass although a broken link or a weak voter blocks all
 // evictions (rule R7.4).
 func (b *builder) spare(g *Guard) (nodes []string) {
-	if len(g.Holds) == 0 || slices.ContainsFunc(g.Holds, func(h Hold) bool { return !blocksSome(reason.Reason(h.Reason)) }) {
+	if len(g.Holds) == 0 || slices.ContainsFunc(g.Holds, func(h Hold) bool { return !reason.Reason(h.Reason).Is(reason.BlocksSomeDrains) }) {
 		return nil
 	}
 	for _, m := range b.view.SortedMembers {
@@ -54,9 +54,4 @@ func (b *builder) spare(g *Guard) (nodes []string) {
 		}
 	}
 	return nodes
-}
-
-// blocksSome reports whether the gate has refused the drain of one node for a Reason that need not apply to the others.
-func blocksSome(r reason.Reason) bool {
-	return r == reason.WaitingForPeerLink || r == reason.WaitingForWeakVoter
 }

@@ -300,11 +300,10 @@ func (p *page) nextSteps(e *Explanation, label string) (said bool) {
 		do(text, m.Finding, m.DependsOn)
 	}
 	for _, machine := range e.Machines {
-		released := slices.Contains([]reason.Reason{reason.MachineReleased, reason.MachineHeldByAnotherHook, reason.MachineHeldByCordonedNode, reason.MachineHeldByOtherDrain}, reason.Reason(machine.Reason))
 		switch {
 		case machine.Action != "None":
 			do(machine.Message, machine.Finding, nil)
-		case released && len(machine.HeldBy) > 0:
+		case reason.Reason(machine.Reason).Is(reason.PastHook) && len(machine.HeldBy) > 0:
 			said = true
 			p.say("HELD     ", "Machine "+machine.Name+" is being deleted and etcd no longer blocks that; it is held by: "+machine.held())
 		case machine.Reason == string(reason.HookStrippedFromDeletingMachine):

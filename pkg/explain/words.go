@@ -29,68 +29,11 @@ const (
 	alarmFile  = "alarm_list.json"
 )
 
-var (
-	// restsOn are the parts that a Reason rests on, for the case that one was not read: kinds of objects, ConfigMaps by their
-	// namespace, and files of etcdctl.
-	restsOn = map[reason.Reason][]string{
-		reason.MemberListUnknown:             {"member_list.json"},
-		reason.MachineAPIUnknown:             {"ClusterVersion", "Machine", "Cluster API Machine"},
-		reason.MachinesUnknown:               {"Machine"},
-		reason.NodesUnknown:                  {"Node"},
-		reason.TopologyUnknown:               {"Infrastructure"},
-		reason.ExternalEtcdUnknown:           {"Etcd"},
-		reason.PeerURLUnreadable:             {"Machine", "Node"},
-		reason.MemberHealthUnknown:           healthFiles,
-		reason.WaitingForBootstrap:           {"ConfigMap bootstrap"},
-		reason.DesiredReplicasUnknown:        {"Etcd", "ControlPlaneMachineSet"},
-		reason.WaitingForRemainingVoters:     healthFiles,
-		reason.RevisionUnknown:               {"Etcd"},
-		reason.VoterNodeUnknown:              {"Node", "Machine"},
-		reason.WaitingForInstall:             {"Pod"},
-		reason.WaitingForEndpoints:           {"ConfigMap etcd-endpoints"},
-		reason.APIServersUnknown:             {"KubeAPIServer"},
-		reason.WaitingForAPIServer:           {"ConfigMap config"},
-		reason.NoHealthyQuorum:               healthFiles,
-		reason.WaitingForSecondWitness:       {"Node", "Pod"},
-		reason.MachineNotDeleting:            healthFiles,
-		reason.NodeOfLostMemberRemains:       healthFiles,
-		reason.AbsenceNotConfirmed:           {"Node", "Machine"},
-		reason.LearnerNotHealthy:             healthFiles,
-		reason.LearnerHasAlarm:               {alarmFile},
-		reason.VoterNotHealthy:               healthFiles,
-		reason.NodeMissing:                   {"Node"},
-		reason.NodeNotReady:                  {"Node"},
-		reason.NodeHasNoAddress:              {"Network"},
-		reason.WaitingForGuard:               {"Pod"},
-		reason.AppliedIndexUnknown:           {"endpoint_status.json"},
-		reason.WaitingForEtcdPod:             {"Pod"},
-		reason.EtcdContainerNotRunning:       {"Pod"},
-		reason.HostedMemberUnknown:           {"member_list.json", "Machine", "Node"},
-		reason.GuardsUnknown:                 {"Pod", "member_list.json"},
-		reason.BudgetUnknown:                 {"PodDisruptionBudget"},
-		reason.WaitingForUpgrade:             {"ClusterOperator", "ClusterVersion"},
-		reason.DrainsWaitForVoter:            healthFiles,
-		reason.DrainsWaitForGuardWithoutVote: {healthFile, alarmFile, "Node", "Machine", "ClusterVersion"},
-		reason.DrainsWaitForMachine:          {"Node", "Machine"},
-		reason.DrainsWaitForSurplusVoter:     {"Etcd", "ControlPlaneMachineSet"},
-		reason.DrainsWaitForGuard:            {"Pod"},
-		reason.DrainsWaitForBudget:           {"Pod"},
-		reason.WaitingForSpareVoter:          healthFiles,
-		reason.WaitingForAllVoters:           healthFiles,
-		reason.InstallWaitsForGrowth:         {"Etcd", "ControlPlaneMachineSet"},
-		reason.WaitingForOtherVoters:         {healthFile, alarmFile, "Pod"},
-		reason.InstallWaitsForVoter:          {healthFile, alarmFile, "Pod"},
-		reason.InstallWaitsForNode:           {"Node"},
-		reason.WaitingForOtherInstall:        {"Pod"},
-		reason.HostedVoterUnknown:            {"member_list.json", "Node", "Machine", "ClusterVersion"},
-	}
-	healthFiles = []string{healthFile, alarmFile}
-	// budgetRestsOn are the parts that the wanted budget is counted from (rule R7.2).
-	budgetRestsOn = []string{"member_list.json", healthFile, alarmFile, "Machine", "Node", "Pod", "ControlPlaneMachineSet", "ClusterVersion", "Infrastructure", "ClusterOperator", "PodDisruptionBudget"}
-
-	// lasting are the Reasons that rest on how long something has been so.
-	lasting = []reason.Reason{reason.RemovingDeadMember, reason.RemovingOrphanVoter, reason.RemovingOrphanLearner, reason.RemovingMemberWithoutData, reason.GuardOfLostVote, reason.LearnerStalled}
-)
+// budgetRestsOn are the parts that the wanted budget is counted from (rule R7.2).
+var budgetRestsOn = []string{
+	"member_list.json", healthFile, alarmFile, "Machine", "Node", "Pod", "ControlPlaneMachineSet", "ClusterVersion", "Infrastructure",
+	"ClusterOperator", "PodDisruptionBudget",
+}
 
 // finding puts a finding into a sentence, with what is known besides.
 func (b *builder) finding(f reason.Finding) Finding {
@@ -103,7 +46,7 @@ func (b *builder) finding(f reason.Finding) Finding {
 	case f.Reason == reason.WaitingForReplacementVoter, f.Reason == reason.WaitingForNode:
 		message += b.replacement(f)
 	}
-	if b.Source == SourceDirectory && slices.Contains(lasting, f.Reason) {
+	if b.Source == SourceDirectory && f.Reason.Is(reason.AfterTimeout) {
 		message += "; this assumes that the state has lasted as long as the rule requires, which the files do not show"
 	}
 	if why := b.unreadOf(f); len(why) > 0 {
@@ -153,7 +96,8 @@ func (b *builder) unread(parts ...string) []string {
 // unreadOf says what was not read of what a finding rests on. A file about health matters only while the health of a member
 // that the finding names is not known, or of any voter where it counts them.
 func (b *builder) unreadOf(f reason.Finding) []string {
-	parts := slices.Clone(restsOn[f.Reason])
+	entry, _ := reason.Lookup(f.Reason)
+	parts := strings.Split(entry.RestsOn, ", ")
 	if !slices.Contains(parts, alarmFile) {
 		return b.unread(parts...)
 	}

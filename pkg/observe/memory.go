@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/since"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/replicas"
 )
 
@@ -23,8 +24,7 @@ type Memory struct {
 	clock func() time.Time
 	// last is when this pass began, and previous when the one before did.
 	last, previous time.Time
-	seen           map[observation]time.Time
-	before         map[observation]time.Time
+	observed       since.Tracker[observation]
 	// applied holds, per learner, the highest applied index that it reported.
 	applied map[facts.MemberID]uint64
 	// seenHealthy has the members that some pass found healthy.
@@ -80,9 +80,9 @@ func (m *Memory) begin() {
 		return
 	}
 	now := m.clock()
-	m.before, m.seen = m.seen, map[observation]time.Time{}
+	m.observed.Sweep()
 	if now.Sub(m.last) > MaxGap {
-		m.before = nil
+		m.observed.Reset()
 	}
 	m.previous, m.last = m.last, now
 }
@@ -96,18 +96,13 @@ func (m *Memory) since(key observation) time.Duration {
 	if m.clock == nil {
 		return Elapsed
 	}
-	since, known := m.before[key]
-	if !known {
-		since = m.last
-	}
-	m.seen[key] = since
-	return m.last.Sub(since)
+	return m.last.Sub(m.observed.Found(key, m.last))
 }
 
 // hadLasted reports whether the pass before observed something, and had done so for that long.
 func (m *Memory) hadLasted(key observation, long time.Duration) bool {
-	since, known := m.before[key]
-	return known && m.previous.Sub(since) >= long
+	first, known := m.observed.First(key)
+	return known && m.previous.Sub(first) >= long
 }
 
 // weakness returns what a member's host reports. While the host does not answer, its last report stands for a window.
@@ -132,7 +127,7 @@ func (m *Memory) stalledFor(member *facts.Member) time.Duration {
 	}
 	if member.AppliedIndex > m.applied[member.ID] || member.Transfer.Receiving() {
 		m.applied[member.ID] = member.AppliedIndex
-		delete(m.before, observation{subject: stalled, member: member.ID})
+		m.observed.Forget(observation{subject: stalled, member: member.ID})
 	}
 	return m.lasting(stalled, member.ID)
 }

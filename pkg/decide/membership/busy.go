@@ -5,11 +5,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// Rests reports whether nothing is under way behind a Reason for not adding or promoting: a spare learner may stay one for
-// ever, and a node that is about to go gets no member.
-func Rests(r reason.Reason) bool {
-	return r == reason.EnoughVoters || r == reason.SingleNodeKeepsOneVoter || r == reason.MachineDeleting || r == reason.NodeDeleting
-}
+// Rests reports whether nothing is under way behind a Reason for not adding or promoting.
+func Rests(r reason.Reason) bool { return r.Is(reason.AtRest) }
 
 // Busy says what changes the members or is about to; the zero Finding for nothing. A defragmentation waits for it (rule R18.2),
 // and also while nothing could be judged (invariant I4).

@@ -47,12 +47,9 @@ func Cause(v *facts.View, node *facts.Node) reason.Finding {
 // broken link. The usual remedies assume that the host may be lost, and advise deleting its Machine.
 func WithCause(v *facts.View, f reason.Finding) reason.Finding {
 	down := f.Subject
-	switch f.Reason {
-	case reason.WaitingForRemainingVoters, reason.VoterNotHealthy, reason.WaitingForUnstartedMember, reason.InstallWaitsForVoter:
+	if f.Reason.Is(reason.OtherIsDown) {
 		down = f.Other
-	case reason.MachineNotDeleting, reason.NodeOfLostMemberRemains, reason.DrainsWaitForVoter,
-		reason.LearnerNotHealthy, reason.LearnerStalled, reason.WaitingForLearnerToStart:
-	default:
+	} else if !f.Reason.Is(reason.SubjectIsDown) {
 		return f
 	}
 	i := slices.IndexFunc(v.SortedMembers, func(m *facts.HostedMember) bool {
@@ -94,9 +91,7 @@ func (p *draft) warnOfCauses() {
 // checkHostCanJoin refuses a host that reports why etcd cannot start. Its learner would keep every other node from
 // joining (rule R5.1).
 func (p *draft) checkHostCanJoin(node *facts.Node) reason.Finding {
-	switch cause := Cause(p.View, node); cause.Reason {
-	case reason.EtcdDisabled, reason.EtcdDiskFull, reason.EtcdDiskNotWritable, reason.EtcdWaitsForRoom,
-		reason.EtcdDataNotMounted, reason.EtcdDataOfAnotherCluster:
+	if cause := Cause(p.View, node); cause.Reason.Is(reason.BlocksJoin) {
 		return cause
 	}
 	return reason.Finding{}

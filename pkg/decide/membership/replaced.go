@@ -16,16 +16,13 @@ import (
 func (p *draft) considerReplaced(m *facts.HostedMember) {
 	permit, refusal := gate.Ask(p.View, gate.Removal, m)
 	refusal = cmp.Or(p.checkRemovalsAllowed(m), p.checkNoStrayAlarm(m), refusal)
-	if refusal.Reason == "" || slices.Contains(briefRefusals, refusal.Reason) {
+	if refusal.Reason == "" || refusal.Reason.Is(reason.BriefRefusal) {
 		refusal = cmp.Or(refusal, p.checkAPIServerEndpoints(m))
 		p.planEndpoints(m, refusal.Reason == "")
 		refusal = cmp.Or(refusal, p.checkEndpointsCurrent(m))
 	}
 	p.recordRemovalVerdict(m, refusal, permit, reason.RemovingReplacedMember)
 }
-
-// briefRefusals are the gate's objections after which a replaced voter is still removed soon.
-var briefRefusals = []reason.Reason{reason.RevisionUnknown, reason.VoterNodeUnknown, reason.WaitingForInstall, reason.WaitingForDefragmentation}
 
 // planEndpoints decides whether ConfigMap etcd-endpoints drops voter m before m is removed. Each change of it restarts the API
 // servers. If m can be removed now, it is dropped; of several such voters, the first to be removed (rule R6.6). If m will be

@@ -21,14 +21,6 @@ const (
 	stuckMigration = "docs/troubleshooting.md#a-migration-is-stuck"
 )
 
-// passing are the Reasons for which the removal of a member waits in any replacement.
-var passing = []reason.Reason{
-	reason.WaitingToConfirmMemberIsDead, reason.WaitingForInstall, reason.WaitingForAPIServer,
-	reason.WaitingForEndpoints, reason.WaitingForAnotherChange, reason.WaitingForDefragmentation,
-	reason.WaitingForLeaderMove, reason.WaitingForAPIServerPod, reason.APIServerRolloutWaitsForNode,
-	reason.APIServerNeedsLeavingMember,
-}
-
 // Unfit says why no Machine of a cluster can be replaced now; the text is empty if one may.
 func Unfit(v *facts.View) (Action, string) {
 	switch {
@@ -115,7 +107,7 @@ func askOperator(v *facts.View, old *facts.Machine) (Action, string) {
 	for _, r := range d.Membership.Refused {
 		switch {
 		case r.Action != membership.RemoveMember || r.Member != voter.ID:
-		case slices.Contains(passing, r.Reason):
+		case r.Reason.Is(reason.RoutineWait):
 			return "", ""
 		case r.Reason == reason.WaitingForSecondWitness:
 			return Pending, fmt.Sprintf("%s does not answer, but nothing else shows that it is down; the Node of a dead host "+

@@ -9,17 +9,15 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// overridable are the refusals that --override and --force answer. Those against a split brain and a full disk are not.
-var overridable = []reason.Reason{
-	reason.BackupArchiveDamaged, reason.BackupCAsExpired, reason.BackupCAsUnknown, reason.BackupOfAnotherCluster,
-	reason.BackupOfAnotherRelease, reason.DataOutvoted, reason.EncryptionKeyElsewhere, reason.EncryptionKeyInBackup,
-	reason.EncryptionKeyLost, reason.EncryptionKeyNotKept, reason.EncryptionKeysUnreadable, reason.LaterDataElsewhere,
-	reason.LaterSourceExists, reason.OnlyArbiterLeft, reason.ClockBehindData,
-}
-
 func (c Config) checkOverrides() error {
-	// That one states a fact that only the administrator can know, as --lost does. So --force does not stand for it.
-	names := append(slices.Clone(overridable), reason.RestoreFindsStranger)
+	// RestoreFindsStranger states a fact that only the administrator can know, as --lost does. So --force does not stand for it.
+	names := []reason.Reason{reason.RestoreFindsStranger}
+	for _, e := range reason.Entries {
+		if e.Reason.Is(reason.Overridable) {
+			names = append(names, e.Reason)
+		}
+	}
+	slices.Sort(names)
 	for _, name := range c.Override {
 		if !slices.Contains(names, reason.Reason(name)) {
 			return fmt.Errorf("nothing was changed: --override does not take %q, but any of %s", name, names)
@@ -29,7 +27,7 @@ func (c Config) checkOverrides() error {
 }
 
 func (c Config) overrides(why reason.Reason) bool {
-	return slices.Contains(overridable, why) && (c.Force || slices.Contains(c.Override, string(why)))
+	return why.Is(reason.Overridable) && (c.Force || slices.Contains(c.Override, string(why)))
 }
 
 // refuse notes refusals, and warns of those that are overridden. The checks go on, so that all are reported together.
@@ -56,7 +54,7 @@ func refusal(why []reason.Finding) error {
 	last := ""
 	for _, f := range why {
 		line := fmt.Sprintf("%s: %s", f.Message(), f.Unblock())
-		if slices.Contains(overridable, f.Reason) {
+		if f.Reason.Is(reason.Overridable) {
 			line += fmt.Sprintf(" (to go on anyway: --override %s)", f.Reason)
 			last = "\n--force stands for every --override in parentheses"
 		}

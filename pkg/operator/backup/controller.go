@@ -197,11 +197,8 @@ func shortHistory(status *backup.Status) backup.Outcome {
 // steady keeps the first message of a wait for disk space or memory, or of a failure of the journal. Its details change with
 // every report, and that is not worth a write to an etcd that may be in trouble.
 func steady(before, now backup.Outcome) backup.Outcome {
-	switch now.Reason {
-	case reason.BackupWaitsForRoom, reason.TrialWaitsForRoom, reason.TrialWaitsForMemory, reason.JournalLate, reason.JournalNotOffsite:
-		if before.Reason == now.Reason {
-			return before
-		}
+	if now.Reason.Is(reason.VolatileText) && before.Reason == now.Reason {
+		return before
 	}
 	return now
 }

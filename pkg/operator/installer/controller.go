@@ -19,6 +19,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/since"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -54,8 +55,8 @@ type Config struct {
 type controller struct {
 	*pass.Operator
 	Config
-	// listUnknownSince is when the passes began to lack etcd's member list; zero while they have it.
-	listUnknownSince time.Time
+	// clusterIDs has since when the passes have had the present one, which is empty while they lack etcd's member list.
+	clusterIDs since.Tracker[string]
 	// records has the last pod that brought files to each node since started.
 	records map[facts.NodeName]*corev1.Pod
 	started time.Time

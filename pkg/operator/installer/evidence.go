@@ -22,15 +22,9 @@ const (
 
 // noteMemberList keeps track of how long the member list has been unknown.
 func (c *controller) noteMemberList(p *pass.Pass, r *pass.Result) {
-	if clusterID(p) != "" {
-		c.listUnknownSince = time.Time{}
-		return
-	}
-	now := c.Clock.Now()
-	if c.listUnknownSince.IsZero() {
-		c.listUnknownSince = now
-	}
-	if end := c.listUnknownSince.Add(listGrace); now.Before(end) {
+	defer c.clusterIDs.Sweep()
+	id, now := clusterID(p), c.Clock.Now()
+	if end := c.clusterIDs.Found(id, now).Add(listGrace); id == "" && now.Before(end) {
 		passBy(&r.Next, end)
 	}
 }
@@ -65,7 +59,8 @@ func (c *controller) isEvidence(p *pass.Pass, pod *corev1.Pod) bool {
 		return madeIn.ID == id
 	}
 	// The operator may be locked out by a restore that it cannot see, until the hosts have the restored certificates.
-	return c.Clock.Since(c.listUnknownSince) < listGrace || madeIn.ID == "" && c.Clock.Since(observe.FinishedAt(pod)) < resendInterval
+	unknownSince, _ := c.clusterIDs.First("")
+	return c.Clock.Since(unknownSince) < listGrace || madeIn.ID == "" && c.Clock.Since(observe.FinishedAt(pod)) < resendInterval
 }
 
 // clusterID is the ID of etcd's cluster as cluster.json has it; empty while it is unknown.

@@ -2,11 +2,10 @@ package membership
 
 import (
 	"context"
-	"maps"
-	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/since"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
@@ -17,18 +16,14 @@ import (
 const openCallExpiry = timeouts.OpenCall
 
 // healthySince has, for each key of the record of open calls, since when every pass has found it beside healthy voters.
-type healthySince map[string]time.Time
+type healthySince struct{ since.Tracker[string] }
 
 // expiredCalls returns the entries of the record that can no longer land.
-func (q healthySince) expiredCalls(p *pass.Pass, record map[string]string) map[string]string {
+func (q *healthySince) expiredCalls(p *pass.Pass, record map[string]string) map[string]string {
 	view := facts.NewView(&p.Snapshot)
-	maps.DeleteFunc(q, func(key string, _ time.Time) bool {
-		_, open := record[key]
-		return !open
-	})
+	defer q.Sweep()
 	expired := map[string]string{}
 	for key, value := range record {
-		since, known := q[key]
 		call, readable := observe.ReadOpenCall(key, value)
 		healthy := view.MemberList.Holds() && view.HealthyVoters == view.Voters
 		if m := view.Member(call.Member); readable && call.Kind.Stops() && m != nil {
@@ -41,11 +36,7 @@ func (q healthySince) expiredCalls(p *pass.Pass, record map[string]string) map[s
 			if p.Membership.Reason == reason.MembershipAsExpected {
 				expired[key] = value
 			}
-		case !healthy:
-			delete(q, key)
-		case !known:
-			q[key] = view.ObservedAt
-		case view.ObservedAt.Sub(since) >= openCallExpiry:
+		case healthy && view.ObservedAt.Sub(q.Found(key, view.ObservedAt)) >= openCallExpiry:
 			expired[key] = value
 		}
 	}
@@ -56,7 +47,7 @@ func (q healthySince) expiredCalls(p *pass.Pass, record map[string]string) map[s
 func (c *controller) forgetExpiredCalls(ctx context.Context, p *pass.Pass, r *pass.Result) {
 	record := p.Objects.OpenCalls
 	if record == nil || !record.Exists.Holds() || p.Snapshot.ObservedAt.Before(c.changedAt) {
-		clear(c.healthySince)
+		c.healthySince.Reset()
 		return
 	}
 	if expired := c.healthySince.expiredCalls(p, record.Value.Data); len(expired) > 0 {

@@ -58,7 +58,7 @@ type controller struct {
 // New returns the controller, which changes etcd's members through a client while lease returns nil.
 func New(o *pass.Operator, etcd *etcdclient.Client, lease func(context.Context) error) pass.Controller {
 	c := &controller{
-		Operator: o, calls: pass.Calls{Operator: o, Etcd: etcd, Lease: lease}, healthySince: healthySince{},
+		Operator: o, calls: pass.Calls{Operator: o, Etcd: etcd, Lease: lease},
 		blockedRemovalEvents: eventThrottle{}, duplicatePeerEvents: eventThrottle{},
 	}
 	return pass.Controller{Name: Name, Act: c.act}
@@ -67,7 +67,7 @@ func New(o *pass.Operator, etcd *etcdclient.Client, lease func(context.Context) 
 // act makes the change that a pass decided, and says what is under way and what is waited for.
 func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	c.unknownOutcome.observeList(&p.Snapshot, c.Clock.Now())
-	r := pass.Result{Unread: isUnread(p.Membership.Reason)}
+	r := pass.Result{Unread: p.Membership.Reason.Is(reason.UnknownFact)}
 	wait := c.carryOut(ctx, p, &r)
 	c.forgetExpiredCalls(ctx, p, &r)
 	r.Next = cmp.Or(r.Next, c.nextProbeOfLearner(p), deathConfirmedAt(p))
@@ -248,7 +248,7 @@ func (c *controller) handleAnswer(ctx context.Context, p *pass.Pass, err error, 
 		log.Error(err, "the outcome of the membership change is not known")
 		c.changedAt, r.Again = c.Clock.Now(), true
 		c.unknownOutcome.begin(c.changedAt)
-		clear(c.healthySince)
+		c.healthySince.Reset()
 		c.recordEvent(p, d.Machine, eventOf[d.Action], d.Message()+"; the outcome is not known")
 		return waitFor(d, reason.ChangeOutcomeUnknown)
 	case errors.Is(err, etcdclient.ErrAlreadyExists):

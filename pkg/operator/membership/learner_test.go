@@ -26,7 +26,7 @@ func TestOnlyANewLearnerThatStartsIsProbedAgainSoon(t *testing.T) {
 	} {
 		now := testclock.NewFakePassiveClock(world.Epoch)
 		c := &controller{
-			Operator: &pass.Operator{Clock: now}, changedAt: now.Now().Add(-test.age), healthySince: healthySince{}, blockedRemovalEvents: eventThrottle{},
+			Operator: &pass.Operator{Clock: now}, changedAt: now.Now().Add(-test.age), blockedRemovalEvents: eventThrottle{},
 		}
 		r := c.act(t.Context(), &pass.Pass{Decisions: decide.About(world.New(world.Learner(world.D), test.learner))})
 		if r.Next.Equal(now.Now().Add(learnerInterval)) != test.soon {

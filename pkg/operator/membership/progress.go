@@ -11,14 +11,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
-// isUnread reports whether a decision waits because a fact is unknown that every judgement needs.
-func isUnread(headline reason.Reason) bool {
-	return slices.Contains([]reason.Reason{
-		reason.MemberListUnknown, reason.FactsContradict, reason.MachineAPIUnknown, reason.MachinesUnknown,
-		reason.NodesUnknown, reason.TopologyUnknown, reason.ExternalEtcdUnknown,
-	}, headline)
-}
-
 // findingLines returns all that a pass found, beginning with what the change waits for.
 func findingLines(p *pass.Pass, wait reason.Finding) []pass.Line {
 	var all []pass.Line

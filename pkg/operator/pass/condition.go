@@ -2,7 +2,6 @@ package pass
 
 import (
 	"cmp"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	operatorv1 "github.com/openshift/api/operator/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/since"
 )
 
 // The reasons of conditions that are not in the table of Reasons: the words that other operators use as well.
@@ -123,44 +123,26 @@ func OnlyDegraded(name string) func(p *Pass, degraded, progress []Line) []operat
 	}
 }
 
-// deadlines count since when each finding was found in every pass (rule R9.2). They live in memory only: a restart delays
-// Degraded by at most the deadline, and never shows it too early.
-type deadlines map[subject]trackedFinding
-
-// trackedFinding is a finding as it was worded last, and when it was found first.
-type trackedFinding struct {
-	line  Line
-	since time.Time
+// deadlines count since when each finding was found in every pass (rule R9.2).
+type deadlines struct {
+	found since.Tracker[subject]
+	// last are the findings of the last pass.
+	last []Line
 }
 
 // overdueLines takes what a pass found, and returns what has lasted too long, in the order given and each once. If something was
 // unread, earlier findings that the pass lacks are kept, and follow.
-func (d deadlines) overdueLines(found []Line, unread bool, now time.Time) []Line {
-	var due []Line
-	present := map[subject]bool{}
+func (d *deadlines) overdueLines(found []Line, unread bool, now time.Time) (due []Line) {
 	if unread {
-		former := slices.SortedFunc(maps.Keys(d), func(a, b subject) int { return cmp.Or(cmp.Compare(a.reason, b.reason), cmp.Compare(a.of, b.of)) })
-		var lines []Line
-		for _, s := range former {
-			if line := d[s].line; line.hasFinding() {
-				lines = append(lines, line)
-			}
-		}
-		found = withEarlierLines(found, lines)
+		found = withEarlierLines(found, d.last)
 	}
 	for _, line := range found {
-		s := line.subject()
-		present[s] = true
-		since := now
-		if before, known := d[s]; known {
-			since = before.since
-		}
-		d[s] = trackedFinding{line, since}
-		if isDue(line, now.Sub(since)) && !slices.Contains(due, line) {
+		if isDue(line, now.Sub(d.found.Found(line.subject(), now))) && !slices.Contains(due, line) {
 			due = append(due, line)
 		}
 	}
-	maps.DeleteFunc(d, func(s subject, _ trackedFinding) bool { return !present[s] })
+	d.found.Sweep()
+	d.last = slices.DeleteFunc(slices.Clone(found), func(l Line) bool { return !l.hasFinding() })
 	return due
 }
 

@@ -95,7 +95,7 @@ func Sync(o *Operator, c Controller) factory.SyncFunc {
 			return []operatorv1.OperatorCondition{Condition(c.Name+"Degraded", degraded), Condition(c.Name+"Progressing", progress)}
 		}
 	}
-	return (&runner{Operator: o, Controller: c, deadlines: deadlines{}}).sync
+	return (&runner{Operator: o, Controller: c}).sync
 }
 
 // sync returns an error if spec.managementState could not be read, or the conditions could not be written. It is then called

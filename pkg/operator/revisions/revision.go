@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corelisters "k8s.io/client-go/listers/core/v1"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/since"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -37,9 +38,8 @@ type revision struct {
 	inner   factory.Controller
 	syncing factory.SyncContext
 	allowed bool
-	// changed are the sources that have no revision yet, as they are since.
-	changed map[string]string
-	since   time.Time
+	// unchanged has since when the sources that have no revision yet have been as they are.
+	unchanged since.Tracker[string]
 }
 
 // NewRevision returns the controller that makes a revision of what package targetconfig and package certs write.
@@ -123,10 +123,8 @@ func meaning(text string) string {
 // mayCreate asks the core twice (rule R8.1), once the sources have settled.
 func (c *revision) mayCreate(ctx context.Context, p *pass.Pass, sources map[string]string, r *pass.Result) bool {
 	now := c.Clock.Now()
-	if !maps.Equal(c.changed, sources) {
-		c.changed, c.since = sources, now
-	}
-	if settled := c.since.Add(settle); now.Before(settled) {
+	defer c.unchanged.Sweep()
+	if settled := c.unchanged.Found(fmt.Sprint(sources), now).Add(settle); now.Before(settled) {
 		r.Next = settled
 		return false
 	}
