@@ -122,14 +122,17 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 		record = file
 	}
 
-	p := newParts(ctx, cc, c, etcd, settings, record, hedging)
+	p, err := newParts(ctx, cc, c, etcd, settings, record, hedging)
+	if err != nil {
+		return err
+	}
 	shared, loop := p.shared, p.loop
 	c.etcd = p.conditions.ForStaticPods(c.etcd)
 	openShift := informersOf(c, "cluster")
 	versions := status.NewVersionGetter()
 	versions.SetVersion("raw-internal", settings.OperatorVersion)
 	controllers := slices.Concat(
-		operandControllers(ctx, shared, c, etcd, settings, p.operand, openShift, versions),
+		operandControllers(ctx, shared, c, etcd, settings, p.observer.operand, openShift, versions),
 		libraryControllers(ctx, cc, c, loop, openShift, versions),
 		memberControllers(cc, c, etcd, settings, p))
 	settings.network().Metrics.CustomMustRegister(metrics.New(loop, shared.Cached))
@@ -139,10 +142,10 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 	// Informers are started after all controllers have asked for theirs.
 	c.etcdInformers.Start(ctx.Done())
 	openShift.Start(ctx.Done())
-	p.observer.Start(ctx)
+	p.cluster.Start(ctx)
 	settings.Health.Watch(loop)
 	go p.conditions.Run(ctx)
-	runAll(ctx, p.observer, loop, controllers)
+	runAll(ctx, p.cluster, loop, controllers)
 	if cause := context.Cause(ctx); errors.Is(cause, ErrRestored) || errors.Is(cause, lease.ErrDeposed) {
 		return cause
 	}
@@ -151,33 +154,24 @@ func Run(ctx context.Context, cc *controllercmd.ControllerContext, settings Sett
 
 // parts are the loop, and what it shares with controllers.
 type parts struct {
-	observer   *live.Observer
+	cluster    *live.Observer
+	observer   *observer
 	loop       *pass.Loop
 	conditions *pass.Status
 	shared     *pass.Operator
-	operand    v1helpers.KubeInformersForNamespaces
-
-	// Each of these belongs to one controller, and tells passes what that remembers.
-	guards           *guard.Guards
-	strips           *hook.Strips
-	defragmentations *defrag.Memory
-	comparisons      *compare.Memory
+	guards     *guard.Guards
 }
 
 // newParts starts nothing.
 func newParts(ctx context.Context, cc *controllercmd.ControllerContext, c clients, etcd *etcdclient.Client, settings Settings,
-	record io.Writer, hedging *hedge) *parts {
-	operand := v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
+	record io.Writer, hedging *hedge) (*parts, error) {
+	network, operand := settings.network(), v1helpers.NewKubeInformersForNamespaces(c.kube, operandNamespace)
 	configMaps := operand.ConfigMapLister().ConfigMaps(operandNamespace)
-	p := &parts{
-		operand: operand, guards: guard.NewGuards(settings.OperatorImage), strips: hook.NewStrips(cc.Clock),
-		defragmentations: defrag.NewMemory(cc.Clock),
-		comparisons:      compare.NewMemory(cc.Clock, configMaps, operand.PodLister().Pods(operandNamespace)),
-	}
-	p.observer = live.New(live.Config{
+	p := &parts{guards: guard.NewGuards(settings.OperatorImage)}
+	p.cluster = live.New(live.Config{
 		Kubernetes: c.kube, OpenShiftConfig: c.config, OpenShiftOperator: c.operator, OpenShiftMachine: c.machine, Dynamic: c.dynamic,
 		Etcd: etcd, Clock: cc.Clock, OperatorVersion: settings.OperatorVersion, GuardOutdated: p.guards.Outdated,
-		AskHost: settings.network().AskHost, AskLinks: settings.network().AskLinks, AskVotes: settings.network().AskVotes,
+		AskHost: network.AskHost, AskLinks: network.AskLinks, AskVotes: network.AskVotes,
 	})
 	p.shared = &pass.Operator{
 		Etcd: etcd, Recorder: cc.EventRecorder, Clock: cc.Clock,
@@ -185,19 +179,16 @@ func newParts(ctx context.Context, cc *controllercmd.ControllerContext, c client
 		CallRecord:    c.kube.CoreV1().ConfigMaps(operandNamespace),
 		MachineEvents: pass.NewMachineEvents(context.WithoutCancel(ctx), c.kube.CoreV1(), cc.EventRecorder.ComponentName()),
 	}
-	claimed := &claim{Observer: p.observer, kube: c.kube, identity: settings.Identity, mayWrite: p.shared.MayWrite, clock: cc.Clock}
-	p.loop = pass.NewLoop(pass.LoopConfig{
-		Observer: restored.Observer(claimed, etcd, c.kube.CoreV1()), Clock: cc.Clock, Record: record,
-		AddFacts: []func(*facts.Snapshot){
-			p.strips.AddFacts, func(s *facts.Snapshot) { installer.AddFacts(s, operand.SecretLister()) },
-			p.defragmentations.AddFacts, p.comparisons.AddFacts, new(installer.MissingPods).AddFacts, hedging.see,
-			func(s *facts.Snapshot) { certs.AddFacts(s, operand.ConfigMapLister()) },
-			func(s *facts.Snapshot) { leader.AddFacts(s, configMaps) },
-		},
-	})
+	claimed := &claim{Observer: p.cluster, kube: c.kube, identity: settings.Identity, mayWrite: p.shared.MayWrite, clock: cc.Clock}
+	p.observer = &observer{
+		Observer: restored.Observer(claimed, etcd, c.kube.CoreV1()), hedge: hedging, operand: operand,
+		strips: hook.NewStrips(cc.Clock), defragmentations: defrag.NewMemory(cc.Clock),
+		comparisons: compare.NewMemory(cc.Clock, configMaps, operand.PodLister().Pods(operandNamespace)),
+	}
+	p.loop = pass.NewLoop(pass.LoopConfig{Observer: p.observer, Clock: cc.Clock, Record: record})
 	p.conditions = pass.NewStatus(c.etcd, p.loop, c.patchStatus)
 	p.shared.Source, p.shared.Client = p.loop, p.conditions
-	return p
+	return p, errors.Join(requireFields(network), requireFields(&p.cluster.Config), requireFields(p.shared, "Turns"))
 }
 
 // memberControllers returns the controllers that change, protect and report etcd's members.
@@ -205,12 +196,12 @@ func memberControllers(cc *controllercmd.ControllerContext, c clients, etcd *etc
 	p *parts) (controllers []factory.Controller) {
 	shared, fresh := p.shared, leaseReader(cc, c.kube.CoordinationV1(), settings).Fresh
 	for _, controller := range []pass.Controller{
-		hook.NewWithClusterAPI(shared, c.machine.MachineV1beta1(), c.dynamic, p.strips),
+		hook.NewWithClusterAPI(shared, c.machine.MachineV1beta1(), c.dynamic, p.observer.strips),
 		guard.New(shared, c.kube, p.guards),
 		changes.New(shared, etcd, fresh),
-		defrag.New(shared, etcd, c.kube.CoreV1(), fresh, p.defragmentations),
+		defrag.New(shared, etcd, c.kube.CoreV1(), fresh, p.observer.defragmentations),
 		leader.New(shared, etcd, c.kube.CoreV1(), fresh),
-		compare.New(shared, etcd, p.comparisons),
+		compare.New(shared, etcd, p.observer.comparisons),
 		endpoints.New(shared, c.kube.CoreV1()),
 		stockConditions(),
 		delayedBootstrap(shared, c.kube.CoreV1()),
