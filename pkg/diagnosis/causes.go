@@ -163,7 +163,7 @@ const endWithCause = delays + "NoLeader LearnerStuck StoppedFromOutside CrashLoo
 
 // remedyBelow is the advice of a symptom. It keeps its own unless that of the cause cures it too.
 func (f *Finding) remedyBelow(cause *Finding) string {
-	defragmented := strings.HasPrefix(f.Code, "Database") && (cause.Code == "DatabaseNearlyFull" || strings.Contains(cause.Remedy, compact))
+	defragmented := strings.HasPrefix(f.Code, "Database") && cause.defragments
 	switch follows := "follows from " + cause.Code + " above"; {
 	case f.Code == MemberDown:
 		return drainNoOther + ". This " + follows

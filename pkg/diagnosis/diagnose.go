@@ -169,6 +169,10 @@ func shorten(text string, limit int) string {
 	if partial, rest, _ := strings.Cut(tail, " "); len(partial) < len(rest)/2 {
 		return head + rest
 	}
+	// A long path or image is cut before one of its parts.
+	if i := strings.IndexByte(tail, '/'); i >= 0 && i < len(tail)/3 {
+		return head + tail[i:]
+	}
 	return head + string([]rune(tail)[1:])
 }
 

@@ -101,6 +101,8 @@ const (
 	Leave   = "leave"
 	Install = "install"
 	Drain   = "drain"
+	// Open is the part of a Join in which the learner opens its database.
+	Open = "open"
 )
 
 // Remark is a Warning event or a condition of an Object, such as "Machine a", or a logged line: that of a

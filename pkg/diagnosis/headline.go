@@ -63,8 +63,8 @@ func (c *cluster) withChain(r *Report) string {
 		return r.Summary
 	}
 	w := r.MergedWaits()[0]
-	operation, _, _ := strings.Cut(w.String(), " -> ")
-	chain := andMore(operation, len(w.Also)) + w.String()[len(operation):]
+	firstLink, _, _ := strings.Cut(w.String(), " -> ")
+	chain := andMore(firstLink, len(w.Also)) + w.String()[len(firstLink):]
 	if r.Verdict != AtRisk {
 		return chain + "; " + r.Summary
 	}
@@ -78,20 +78,20 @@ func (c *cluster) withChain(r *Report) string {
 	}
 	replaced := facts.First(first.Members, func(node string) bool {
 		machine, _ := c.machineOf(node)
-		return c.fails(node) && w.Chain[0] == deletingLink(machine)
+		return c.fails(node) && w.operation == machineDeletion && w.subject == machine
 	})
 	switch symptom := among(onlySymptoms, first.topic()); {
 	case len(w.Chain) == 1 && w.Quote.Text == "":
 	case symptom && replaced != "":
 		return words("; ", downLink(replaced), chain, risk)
 	case !w.Overdue && !same && (!symptom || first.Subject != "" || r.Grave()):
-	case same && !symptom && w.Chain[0] == downLink(w.node):
+	case same && !symptom && w.operation == memberOutage && w.subject == w.node:
 		// The finding is the cause, and is followed by the member that is down.
 	case same, w.Overdue && symptom && (w.Quote.Text != "" || first.topic() == MemberDown || first.Subject == "") && first.Code != MemberDown:
 		return words("; ", chain, risk)
-	case !r.Grave() && w.Chain[0] != upgradeLink:
+	case !r.Grave() && w.operation != clusterUpgrade:
 		return chain + "; see also " + cmp.Or(first.Subject, first.Code)
-	case w.Overdue && w.Chain[0] != upgradeLink:
+	case w.Overdue && w.operation != clusterUpgrade:
 		return r.Summary + "; also " + Wait{Chain: w.Chain[:1], Age: w.Age}.String()
 	}
 	return r.Summary

@@ -13,12 +13,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/remedy"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 const (
 	drainNoOther  = "do not drain or restart another control-plane node"
-	keepMembers   = "delete nothing, and keep every member"
+	keepMembers   = remedy.KeepAll
 	replaceMember = "Replacing an unhealthy etcd member"
 	joinSides     = "drain no node and delete nothing. Back up each side, decide which holds the data to keep, and stop etcd on the other"
 )
@@ -154,7 +155,7 @@ func (c *cluster) alarm(kind string, owners []uint64, evidence []Citation) Findi
 		f.Remedy = "the alarm outlives its member. Run " + c.against(nil, disarm)
 	case kind == "NOSPACE":
 		f.Message, f.Evidence = words("; ", f.Message, c.mostObjects()), append(f.Evidence, c.citeObjects()...)
-		f.Remedy = c.endNoSpace() + c.caution()
+		f.Remedy, f.defragments = c.endNoSpace()+c.caution(), true
 	default:
 		f.Remedy = c.repairData() + ". Once the member that differs is out of the cluster, run " + c.against(nil, disarm)
 	}
@@ -249,8 +250,10 @@ func (c *cluster) quorumLostInLogs() []Finding {
 }
 
 func (c *cluster) regainQuorum() string {
-	return keepMembers + ". Bring the hosts back and start etcd on them. If they are lost for good, see " +
-		c.manual("restore.md", "Disaster recovery")
+	if c.Stock || c.OtherDistribution {
+		return remedy.RegainQuorum("most", "see "+c.manual("", "Disaster recovery"))
+	}
+	return remedy.RegainQuorum("most", remedy.Restore)
 }
 
 func quorumLost(c *cluster) []Finding {
@@ -430,7 +433,7 @@ func memberCount(c *cluster) []Finding {
 		Remedy:   "drain no control-plane node. Add one, or find out why one that exists has no member",
 	}
 	if c.Restoring && !slices.ContainsFunc(c.Nodes, c.lacksMachine) {
-		f.Remedy = "wait: the members of the restored cluster join by themselves"
+		f.Remedy = "wait: " + remedy.MembersRejoin
 	}
 	return []Finding{f}
 }

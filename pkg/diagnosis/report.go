@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 // Verdict is the health of etcd in one word.
@@ -79,10 +80,23 @@ type Wait struct {
 	Remedy string   `json:"remedy"`
 	// Also names the other Machines, nodes or members that have this chain. Only MergedWaits sets it.
 	Also []string `json:"-"`
+	// Reason is set if the last link is worded by the table of Reasons.
+	Reason reason.Reason `json:"-"`
 
+	operation operation
 	// subject is the Machine, node or member at which the chain begins, and node the one at which it ends, if any.
 	subject, node string
 }
+
+// operation is what a chain begins with, as far as the first line depends on it.
+type operation int
+
+const (
+	otherOperation operation = iota
+	machineDeletion
+	memberOutage
+	clusterUpgrade
+)
 
 // equals reports whether two chains differ only in their subjects and ages.
 func (w Wait) equals(o Wait) bool {
@@ -170,6 +184,8 @@ type Finding struct {
 
 	// from is the condition that it reports, if any.
 	from *condition
+	// defragments says that the remedy includes a defragmentation.
+	defragments bool
 }
 
 // Citation is one piece of evidence: a figure or quotation, with its time if it has one, and the file that holds it.

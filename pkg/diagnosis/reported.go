@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/remedy"
 )
 
 const (
@@ -16,7 +18,7 @@ const (
 	// maxAlerts bounds the findings about alerts.
 	maxAlerts = 20
 
-	readOperatorLog = "see `oc logs -n openshift-etcd-operator deployment/etcd-operator`"
+	readOperatorLog = "see " + remedy.OperatorLog
 )
 
 // harmsEtcd matches the alerts about a host that are a risk even as warnings.

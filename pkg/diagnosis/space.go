@@ -119,7 +119,7 @@ func (c *cluster) citeSize(d Database) Citation {
 }
 
 func databaseSize(c *cluster) []Finding {
-	f, fullest := Finding{Code: "DatabaseNearlyFull", Severity: Warning, Remedy: c.defragment()}, 0.0
+	f, fullest := Finding{Code: "DatabaseNearlyFull", Severity: Warning, Remedy: c.defragment(), defragments: true}, 0.0
 	why, filled := "much of it is free space that a defragmentation returns", false
 	for _, d := range c.databases() {
 		if d.Percent() >= fullWarning {

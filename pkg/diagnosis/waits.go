@@ -16,6 +16,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/remedy"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -34,19 +35,30 @@ const (
 
 func downLink(node string) string { return "member " + node + " is down" }
 
-func deletingLink(machine string) string { return "Machine " + machine + " Deleting" }
-
 // endsAt returns the last link of a chain, with the first of the quotes that has a text.
-func endsAt(link, remedy string, quotes ...Citation) *Wait {
+func endsAt(link, advice string, quotes ...Citation) *Wait {
 	said := facts.First(quotes, func(q Citation) bool { return q.Text != "" })
 	said.Text = shorten(oneLine(said.Text), maxQuote)
-	return &Wait{Chain: []string{link}, Remedy: remedy, Quote: said}
+	return &Wait{Chain: []string{link}, Remedy: advice, Quote: said}
 }
 
 // behind puts a link before a chain, if there is one.
 func (w *Wait) behind(link string) *Wait {
 	if w != nil {
 		w.Chain = slices.Insert(w.Chain, 0, link)
+	}
+	return w
+}
+
+// endsAtReason returns a last link that the table of Reasons words.
+func endsAtReason(f reason.Finding) *Wait {
+	return &Wait{Chain: []string{f.Message()}, Remedy: f.Unblock(), Reason: f.Reason}
+}
+
+// of notes what a chain begins with, if there is one.
+func (w *Wait) of(o operation) *Wait {
+	if w != nil {
+		w.operation = o
 	}
 	return w
 }
@@ -85,7 +97,7 @@ func (c *cluster) waits() (all []Wait) {
 			if (m.Hook == facts.HookMissing || m.ExcludedFromDrain) && c.hostsVoter(string(m.NodeRef)) && !c.fails(string(m.NodeRef)) {
 				w.Remedy = "do not speed this up: the Machine still hosts a voter, and no hook protects it. Back up etcd, and add a replacement"
 			}
-			add(string(m.Name), w.behind(deletingLink(string(m.Name))), m.DeletionTimestamp, restartTimeout)
+			add(string(m.Name), w.behind("Machine "+string(m.Name)+" Deleting").of(machineDeletion), m.DeletionTimestamp, restartTimeout)
 		}
 	}
 	for i, n := range c.Nodes {
@@ -96,7 +108,7 @@ func (c *cluster) waits() (all []Wait) {
 	}
 	for _, m := range c.voters(fails) {
 		if c.plannedWork(m.node) == "" {
-			add(m.name, c.followHost(m.node).behind(downLink(m.name)), c.awaySince(m.node), 0)
+			add(m.name, c.followHost(m.node).behind(downLink(m.name)).of(memberOutage), c.awaySince(m.node), 0)
 		}
 	}
 	for _, m := range c.known.SortedMachines {
@@ -117,14 +129,14 @@ func (c *cluster) waits() (all []Wait) {
 		}
 	}
 	add("", c.followRollout(), facts.First(c.conditions, func(k condition) bool { return k.kind == "NodeInstallerProgressing" }).since, restartTimeout)
-	add("", c.followUpgrade(), c.versionCondition("Progressing", "True").LastTransitionTime.Time, upgradeTimeout)
+	add("", c.followUpgrade().of(clusterUpgrade), c.versionCondition("Progressing", "True").LastTransitionTime.Time, upgradeTimeout)
 	if refused := c.versionCondition("ReleaseAccepted", "False"); refused.Message != "" {
 		w := endsAt(upgradeLink, fixUpgrade, Citation{"ClusterVersion", refused.Message})
 		backup := facts.First(c.Pods, func(p corev1.Pod) bool { return strings.HasPrefix(p.Name, "cluster-backup") })
 		if said := c.podSays(&backup); said.Text != "" && strings.Contains(refused.Message, "RecentBackup") {
 			w = endsAt("pod "+backup.Name, fixUpgrade, said).behind(upgradeLink)
 		}
-		add("", w, refused.LastTransitionTime.Time, restartTimeout)
+		add("", w.of(clusterUpgrade), refused.LastTransitionTime.Time, restartTimeout)
 	}
 	add("", c.followOperatorPod(), time.Time{}, 0)
 	// A pool that cannot render its configuration updates no node.
@@ -136,7 +148,7 @@ func (c *cluster) waits() (all []Wait) {
 		c.podOn(down[0].node).Name == "" && !c.askedOnlyOne() && worst(c.findings).Code == MemberDown {
 		w := endsAt("its endpoint does not answer", "follow the finding "+MemberDown, c.cite(SourceHealth, "%s", down[0].probe.Error))
 		w.node = down[0].name
-		add(w.node, w.behind(downLink(w.node)), c.awaySince(down[0].node), 0)
+		add(w.node, w.behind(downLink(w.node)).of(memberOutage), c.awaySince(down[0].node), 0)
 	}
 	for i, w := range all {
 		// What brings a voter back also helps to end the outage. The first finding is its cause.
@@ -222,6 +234,10 @@ func (c *cluster) followDrain(node string, said Citation) *Wait {
 	_, rest, _ := strings.Cut(said.Text, pod[0])
 	cause, _, _ := strings.Cut(rest, ", error when ")
 	link := "drain waits for pod " + words("/", pod[2], pod[1])
+	if strings.Contains(cause, "disruption budget") {
+		// The first line may have no room for the quotation.
+		link += ", held by a budget"
+	}
 	if others := len(evictedPod.FindAllString(rest, -1)); others > 0 {
 		link += fmt.Sprintf(" and %d more", others)
 	}
@@ -336,7 +352,7 @@ func (c *cluster) followOperator(change, node string) *Wait {
 	case c.OperatorAway:
 		return cmp.Or(c.followOperatorPod().behind("it needs the operator"), endsAt("it needs the operator", startOperator))
 	case among("Unmanaged Removed", string(c.Etcd.Spec.ManagementState)):
-		return endsAt("the operator is "+string(c.Etcd.Spec.ManagementState), "set spec.managementState of the etcd resource to Managed")
+		return endsAt("the operator is "+string(c.Etcd.Spec.ManagementState), remedy.SetManaged)
 	case c.outdatesOperator():
 		return nil
 	case said != "":
@@ -372,16 +388,16 @@ func (c *cluster) followOperatorPod() *Wait {
 }
 
 // endsAtOperator ends a chain for which no object has a reason, with the operator's newest error about the node.
-func (c *cluster) endsAtOperator(link, node, remedy string) *Wait {
+func (c *cluster) endsAtOperator(link, node, advice string) *Wait {
 	machine, _ := c.machineOf(node)
 	about := append(addresses(cmp.Or(c.node(node), &corev1.Node{})), node, machine)
 	if line := facts.Find(c.Remarks, func(r Remark) bool {
 		// The operator also logs each change of its conditions.
 		return r.Object == "Operator" && c.current(r.At) && mentions(r.Text, about...) && !strings.Contains(r.Text, "clusteroperator/")
 	}); line != nil {
-		return endsAt("the operator's log", remedy, Citation{line.File, line.Text}).behind(link)
+		return endsAt("the operator's log", advice, Citation{line.File, line.Text}).behind(link)
 	}
-	return endsAt(link, remedy)
+	return endsAt(link, advice)
 }
 
 // lacksMachine reports whether a Ready node cannot join, because both operators add only a node that has a Machine.
@@ -405,8 +421,7 @@ func (c *cluster) followJoin(node string) *Wait {
 		host = cmp.Or(c.followDownVoter(node), c.followOperator(Join, node), host)
 	}
 	if n := c.node(node); n != nil && c.lacksMachine(*n) {
-		why := reason.Finding{Reason: reason.NodeHasNoMachine, Subject: node}
-		host = endsAt(why.Message(), why.Unblock())
+		host = endsAtReason(reason.Finding{Reason: reason.NodeHasNoMachine, Subject: node})
 	}
 	w := cmp.Or(cmp.Or(c.followTransfer(node), host, c.followInstaller(node), c.followDownVoter(node), c.followOperator(Join, node)).behind(link),
 		c.endsAtOperator(link, node, readOperatorLog))
@@ -425,11 +440,11 @@ func (c *cluster) followTransfer(node string) *Wait {
 		return nil
 	}
 	// Only the operator knows for how long a database has been opening.
-	if said := c.OperatorWaits[Change{Join, node}]; progress.Reason == reason.LearnerOpensDatabase && !strings.Contains(said, progress.Message()) &&
-		(said != "" || !c.within(restartTimeout, c.learnsSince(m))) {
+	if progress.Reason == reason.LearnerOpensDatabase && c.OperatorWaits[Change{Open, node}] == "" &&
+		(c.OperatorWaits[Change{Join, node}] != "" || !c.within(restartTimeout, c.learnsSince(m))) {
 		return nil
 	}
-	w := endsAt(progress.Message(), progress.Unblock())
+	w := endsAtReason(progress)
 	w.node = node
 	return w
 }
@@ -496,9 +511,10 @@ func (c *cluster) followUpgrade() *Wait {
 	}
 	failing := c.versionCondition("Failing", "True").Message
 	said := cmp.Or(failing, c.versionCondition("Progressing", "True").Message)
-	var w *Wait
+	var w, ofEtcd *Wait
 	if mentions(said, "etcd") {
-		w = cmp.Or(c.followDownVoter(""), c.followOperator(Install, ""))
+		ofEtcd = cmp.Or(c.followDownVoter(""), c.followOperator(Install, ""))
+		w = ofEtcd
 	} else if mentions(said, "machine-config") {
 		// That operator waits for the pool that it names, and always for the masters.
 		for _, name := range append(strings.Fields(c.remark("ClusterOperator", "machine-config", c.At).Text), "master") {
@@ -519,9 +535,10 @@ func (c *cluster) followUpgrade() *Wait {
 		if !observe.IsUpdating(&n) {
 			own = c.followHost(n.Name).behind("node " + n.Name)
 		}
-		if own != nil && w.Remedy == fixUpgrade && mentions(w.Quote.Text, n.Name) && (own.Overdue || c.notReady(n.Name) != nil) {
+		if own != nil && ofEtcd == nil && mentions(w.Quote.Text, n.Name) && (own.Overdue || c.notReady(n.Name) != nil) {
 			own.Chain = append(w.Chain, own.Chain...)
 			w = own
+			break
 		}
 	}
 	w.Overdue = failing != ""

@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/remedy"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
@@ -20,7 +21,7 @@ const (
 	// defaultLeaseSeconds is for a Lease that does not say how long it lasts.
 	defaultLeaseSeconds = 137
 
-	seePods  = "see `oc get pods -n openshift-etcd-operator -o wide` and `oc logs -n openshift-etcd-operator deployment/etcd-operator`"
+	seePods  = "see `oc get pods -n openshift-etcd-operator -o wide` and " + remedy.OperatorLog
 	scaleUp  = "if it was scaled down, run `oc scale -n openshift-etcd-operator deployment/etcd-operator --replicas=1`"
 	podMoves = "if its host has died, the pod moves by itself after about a minute, and the new one takes the Lease at once " +
 		"(from the stock operator or an older build only after the Lease has expired)"

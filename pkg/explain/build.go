@@ -27,6 +27,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/rollout"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/conditions"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/remedy"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -338,6 +339,9 @@ func (b *builder) passing(g *Guard) Text {
 	return Text(lets)
 }
 
+// SetManaged is the remedy for an operator that is Stopped.
+const SetManaged = remedy.SetManaged
+
 // Stopped reports whether the operator writes nothing in a managementState (rule R9.5).
 func Stopped(state operatorv1.ManagementState) bool {
 	return state == operatorv1.Unmanaged || state == operatorv1.Removed
@@ -497,11 +501,9 @@ func (b *builder) warnings() []Warning {
 	warnings := orEmpty(slices.Clone(b.Warnings))
 	for _, err := range b.Faults {
 		why := ReadFailed
-		if input, is := errors.AsType[*facts.InputError](err); is {
-			if b.StockOperator && input.Value == "" && strings.HasPrefix(input.Field, "spec.observedConfig") {
-				// Older stock operators never write it, whatever cluster-config-v1 says.
-				continue
-			}
+		if b.StockOperator && lacksObservedReplicas(err) {
+			continue
+		} else if _, is := errors.AsType[*facts.InputError](err); is {
 			why = InputUnreadable
 		}
 		if !slices.ContainsFunc(b.Warnings, func(w Warning) bool { return w.Message == err.Error() }) {
@@ -512,6 +514,13 @@ func (b *builder) warnings() []Warning {
 		warnings = append(warnings, Warning{string(f.Reason), withRemedy(b.finding(f).Message, b.unblock(f))})
 	}
 	return warnings
+}
+
+// lacksObservedReplicas reports whether a fault is only that spec.observedConfig has no number of replicas. Older stock
+// operators never write one, whatever cluster-config-v1 says.
+func lacksObservedReplicas(fault error) bool {
+	input, is := errors.AsType[*facts.InputError](fault)
+	return is && input.Value == "" && strings.HasPrefix(input.Field, "spec.observedConfig")
 }
 
 // urgent are the findings that count as Degraded at once (rule R9.2), less what membership waits for, and less those about

@@ -117,7 +117,12 @@ func (p *Preflight) diagnosis(r *diagnosis.Report) {
 // check runs everything but the diagnosis. sound says that etcd is one working cluster at rest, without which the rules say nothing useful.
 func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, sound bool) {
 	for _, err := range faults {
-		p.Against = append(p.Against, err.Error())
+		why := err.Error()
+		if StockInCharge(o) && lacksObservedReplicas(err) {
+			why = "the stock operator has not written controlPlane.replicas into spec.observedConfig of the etcd resource: " +
+				"see its ConfigObservationDegraded condition; a release that never writes it must be upgraded first"
+		}
+		p.Against = append(p.Against, why)
 	}
 	p.conditions(o, sound)
 	if s.Topology == facts.DualReplica {

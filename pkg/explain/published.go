@@ -109,6 +109,9 @@ func (e *Explanation) waits(now *facts.Snapshot) map[diagnosis.Change]string {
 		node := cmp.Or(r.Node, facts.First(e.Members, func(m Member) bool { return Text(m.MemberID) == r.MemberID }).Node)
 		if kind := kinds[r.Action]; kind != "" && node != "" && !membership.Rests(reason.Reason(r.Reason)) {
 			said[diagnosis.Change{Kind: kind, Node: string(node)}] = r.Message
+			if r.Reason == string(reason.LearnerOpensDatabase) {
+				said[diagnosis.Change{Kind: diagnosis.Open, Node: string(node)}] = r.Message
+			}
 		}
 	}
 	return said

@@ -6,6 +6,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/remedy"
 )
 
 // Restore says how far a restored cluster has grown back (rule R17.9).
@@ -23,10 +24,7 @@ type Restore struct {
 }
 
 // waitForRestore replaces the remedies that do not apply while a restored cluster grows back.
-const (
-	waitForRestore = reason.Nothing + ": " + membersRejoin
-	membersRejoin  = "the members of the restored cluster join by themselves"
-)
+const waitForRestore = reason.Nothing + ": " + remedy.MembersRejoin
 
 func (b *builder) restore() *Restore {
 	f := b.Etcd.RestoreFinding()
@@ -50,8 +48,7 @@ func (e *Explanation) growsBack() bool {
 
 // waitsForMachine reports whether a chain ends at a node that has no Machine, and so does not join by itself.
 func (e *Explanation) waitsForMachine() bool {
-	create := reason.Finding{Reason: reason.NodeHasNoMachine}.Unblock()
-	return e.Diagnosis != nil && slices.ContainsFunc(e.Diagnosis.Waits, func(w diagnosis.Wait) bool { return w.Remedy == create })
+	return e.Diagnosis != nil && slices.ContainsFunc(e.Diagnosis.Waits, func(w diagnosis.Wait) bool { return w.Reason == reason.NodeHasNoMachine })
 }
 
 func (p *page) restore(e *Explanation) {
@@ -60,6 +57,6 @@ func (p *page) restore(e *Explanation) {
 	}
 	p.say("RESTORE  ", e.Restore.Finding.String())
 	if e.growsBack() && !e.waitsForMachine() {
-		p.say("         ", remedy(waitForRestore))
+		p.say("         ", remedyLine(waitForRestore))
 	}
 }

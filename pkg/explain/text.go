@@ -17,6 +17,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/remedy"
 )
 
 // columns is how wide a line is that is wrapped.
@@ -59,18 +60,18 @@ func (f Finding) String() string { return f.Message + " [" + f.Rule + " " + f.Re
 
 // withRemedy adds to a sentence what a person can do.
 func withRemedy(sentence, unblock string) string {
-	if what := remedy(unblock); what != "" {
+	if what := remedyLine(unblock); what != "" {
 		return sentence + "; " + what
 	}
 	return sentence
 }
 
-func remedy(unblock string) string {
+func remedyLine(unblock string) string {
 	if unblock == reason.Nothing || unblock == "" {
 		return ""
 	}
 	if unblock == waitForRestore {
-		return "no need to act: " + membersRejoin
+		return "no need to act: " + remedy.MembersRejoin
 	}
 	return "to unblock: " + unblock
 }
@@ -78,7 +79,7 @@ func remedy(unblock string) string {
 // advise writes a finding, and below it the remedy if there is one.
 func (p *page) advise(label string, f Finding, unblock string) {
 	p.say(label, f.String())
-	if what := remedy(unblock); what != "" {
+	if what := remedyLine(unblock); what != "" {
 		p.say("         ", what)
 	}
 }
@@ -267,7 +268,7 @@ func (p *page) whyStopped(e *Explanation) bool {
 			"The rest shows what it would do if it is Managed and no install is running [R9.5 R10.1]")
 	case Stopped(operatorv1.ManagementState(state)):
 		p.say("STOPPED  ", "spec.managementState of the etcd resource is "+string(state)+": the operator changes nothing; the rest shows what it would do otherwise [R9.5]")
-		p.say("         ", "to unblock: set spec.managementState of etcds.operator.openshift.io/cluster to Managed")
+		p.say("         ", remedyLine(SetManaged))
 	default:
 		return e.NotRunning() != ""
 	}

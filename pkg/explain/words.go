@@ -10,6 +10,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/remedy"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -19,8 +20,7 @@ const (
 	quorumLost    = "QuorumLost"
 	quorumUnknown = "QuorumUnknown"
 
-	keepAll       = "do not delete or remove anything until then"
-	keepAllUnsure = "first find out whether etcd has quorum, and " + keepAll
+	keepAllUnsure = "first find out whether etcd has quorum; until then " + remedy.KeepAll
 )
 
 // Files of etcdctl that members' health comes from.
@@ -181,8 +181,8 @@ func (b *builder) quorumHeld() Quorum {
 	}
 	restarts := slices.ContainsFunc(v.SortedMembers, func(m *facts.HostedMember) bool { return !m.Learner && b.mayComeBack(m) })
 	work := word(facts.Known(restarts), "first let installs and maintenance finish, and fix etcd pods that do not run; ", "")
-	return Quorum{facts.False, Finding{rule, quorumLost, message}, fmt.Sprintf(
-		"%sbring hosts back until %d of %d voters answer, and %s; if those hosts are lost for good, run quorum-restore.sh on a surviving one, or cluster-restore.sh with a backup (docs/restore.md)", work, need, v.Voters, keepAll)}
+	return Quorum{facts.False, Finding{rule, quorumLost, message},
+		work + remedy.RegainQuorum(fmt.Sprintf("%d of %d", need, v.Voters), remedy.Restore)}
 }
 
 // unbreakable splits a text where a line may end: between words, but not within a command, so that it can be pasted.

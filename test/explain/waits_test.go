@@ -162,6 +162,9 @@ func TestTheFirstLineIsTheChain(t *testing.T) {
 		{released(ft.Cordoned(ft.B)), changes{daemonFails("bad file")}, `5h -> its drain waits for another -> node node-b updating: "bad file"`},
 		{released(ft.Cordoned(ft.C)), changes{evicting("db")}, `5h -> drain waits for pod ns/db: "no"`},
 		{released(ft.Cordoned(ft.C)), changes{status(machinesAt+"c.yaml", `conditions: [{type: Drained, status: "False", message:
+   'evicting pods/"`+strings.Repeat("x", 60)+`" -n "ns": that would violate the disruption budget of the pod'}]`)}, `xx, held by a budget$`},
+		{released(ft.Cordoned(ft.B)), changes{daemonFails("no " + strings.Repeat("one/two/", 30) + "end")}, `\.\.\./(one|two)/.*end"`},
+		{released(ft.Cordoned(ft.C)), changes{status(machinesAt+"c.yaml", `conditions: [{type: Drained, status: "False", message:
    '[error when evicting pods/"vm" -n "ns": denied, as [vm] cannot move, error when waiting for pod "db" to terminate: timeout]'}]`)},
 			`pod ns/vm and 1 more: "denied, as \[vm] cannot move"`},
 		{released(ft.Cordoned(ft.C)), changes{evicting("db"), withFile("namespaces/openshift-machine-api/core/events.yaml", `{metadata: {name: e},

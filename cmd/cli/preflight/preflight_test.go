@@ -20,7 +20,9 @@ func TestATakeOverBeginsWhileAllIsWell(t *testing.T) {
 		edits               []world.Edit
 		degraded, upgrading bool
 		damaged             string
-		against             string
+		// noReplicas empties spec.observedConfig.
+		noReplicas bool
+		against    string
 	}{
 		"a healthy cluster":                 {},
 		"a voter is down":                   {edits: []world.Edit{world.HostDead(world.B, 0)}, against: "STOP    no new revision is created: 2 voters are healthy"},
@@ -31,6 +33,7 @@ func TestATakeOverBeginsWhileAllIsWell(t *testing.T) {
 		"the cluster is being upgraded":     {upgrading: true, against: "STOP    the cluster is being upgraded"},
 		"a file cannot be read":             {damaged: "openshift-kube-apiserver/core/configmaps.yaml", against: "STOP    read "},
 		"a file that does not matter":       {damaged: "shop/policy/poddisruptionbudgets.yaml"},
+		"an old stock operator":             {noReplicas: true, against: "STOP    the stock operator has not written controlPlane.replicas"},
 		"an old etcd":                       {edits: []world.Edit{world.Member(world.C, func(m *facts.Member) { m.Version = "3.5.30" })}, against: "STOP    a member runs etcd 3.5.30"},
 		"two nodes with fencing":            {edits: []world.Edit{dual}, against: "STOP    two nodes with fencing"},
 		"etcd did not answer":               {edits: []world.Edit{world.Facts(func(s *facts.Snapshot) { s.MemberList = facts.Unknown })}, against: "STOP    etcd's member list could not be read"},
@@ -49,6 +52,11 @@ func TestATakeOverBeginsWhileAllIsWell(t *testing.T) {
 			}
 			if test.damaged != "" {
 				files[mustgathertest.Image+"/namespaces/"+test.damaged] = "items:"
+			}
+			for name, text := range files {
+				if test.noReplicas && strings.Contains(text, "observedConfig") {
+					files[name] = strings.NewReplacer("replicas", "other", "ExplanationController", "Other").Replace(text)
+				}
 			}
 			root := t.TempDir()
 			if err := mustgathertest.Write(root, files); err != nil {

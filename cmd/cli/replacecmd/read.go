@@ -116,8 +116,7 @@ func otherRules(o *observe.Objects) string {
 	case explain.StockInCharge(o):
 		return "the stock operator runs this cluster, and it has other rules; follow OpenShift's procedure"
 	case explain.Stopped(o.Etcd.Value.Spec.ManagementState):
-		return "the operator is " + string(o.Etcd.Value.Spec.ManagementState) + "; run " +
-			"`oc patch etcd cluster --type merge -p '{\"spec\":{\"managementState\":\"Managed\"}}'`"
+		return "the operator is " + string(o.Etcd.Value.Spec.ManagementState) + "; " + explain.SetManaged
 	}
 	return ""
 }
