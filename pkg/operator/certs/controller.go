@@ -39,6 +39,9 @@ const (
 	probeAgain = 5 * time.Minute
 	// limit bounds one reconciliation, including its writes.
 	limit = time.Minute
+	// deletionSettleTime is how long after the deletion of a Secret nothing is issued. `oc delete` takes several Secrets one
+	// after the other, and a reaction to half of them would rotate the two CAs in turn, which restarts each member twice.
+	deletionSettleTime = 2 * time.Second
 )
 
 // Meet makes a request of a member with a certificate, as etcdclient.Meet does.
@@ -54,6 +57,8 @@ type controller struct {
 	spare  spareKeys
 	// changed: a Secret or a bundle may have changed since the last reconciliation.
 	changed atomic.Bool
+	// lastDeletion is when a Secret with a CA or a certificate was last deleted.
+	lastDeletion atomic.Pointer[time.Time]
 	// leaves, holds and result come from the last reconciliation. They are valid up to the time in until.
 	leaves []leaf
 	holds  []facts.Hold
@@ -74,7 +79,7 @@ func NewWithKeys(o *pass.Operator, kube kubernetes.Interface, informers informer
 	for _, informer := range []cache.SharedIndexInformer{informers.Core().V1().Secrets().Informer(), informers.Core().V1().ConfigMaps().Informer()} {
 		// This fails only for an informer that has stopped.
 		_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
-			AddFunc: c.note, DeleteFunc: c.note,
+			AddFunc: c.note, DeleteFunc: c.noteDeletion,
 			UpdateFunc: func(before, after any) {
 				if !reflect.DeepEqual(before, after) {
 					c.note(after)
@@ -95,6 +100,16 @@ func (c *controller) note(object any) {
 	c.Source.AskForPass()
 }
 
+func (c *controller) noteDeletion(object any) {
+	if secret, ok := object.(*corev1.Secret); ok {
+		isSigner := slices.ContainsFunc(authorities, func(a *authority) bool { return secret.Name == a.signer || secret.Name == a.inUse() })
+		if k, _ := kindOf(secret.Name); k != nil || isSigner {
+			c.lastDeletion.Store(new(c.Clock.Now()))
+		}
+	}
+	c.note(object)
+}
+
 func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	// The etcd resource may have a hold, but the installation does not wait to find that out.
 	if !p.Snapshot.NodeList.Holds() || p.Objects.Etcd.Exists == facts.Unknown && !p.Snapshot.BootstrapComplete.Fails() {
@@ -104,6 +119,9 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	now := c.Clock.Now()
 	if !clocksAgree(now, p.Objects.Nodes.Items) && !c.agreesWithRestore(ctx, now) {
 		return pass.Result{Unread: true, Findings: pass.Say(reason.Finding{Reason: reason.ClocksDisagree})}
+	}
+	if last := c.lastDeletion.Load(); last != nil && now.Sub(*last) < deletionSettleTime {
+		return pass.Result{Unread: true, Next: last.Add(deletionSettleTime)}
 	}
 	leaves, holds := leavesOf(p.Snapshot.Nodes), holdsIn(p)
 	if !c.changed.Swap(false) && now.Before(c.until) && reflect.DeepEqual(leaves, c.leaves) && slices.Equal(holds, c.holds) {

@@ -436,12 +436,21 @@ func TestADeletedSecretWakesTheOperatorAndNothingElseIsRead(t *testing.T) {
 		if b.source.Asked() == asked {
 			t.Error("no pass was asked for")
 		}
+		for _, next := range []string{"etcd-metric-client", "etcd-peer-node-a"} {
+			b.clock.SetTime(b.clock.Now().Add(deletionSettleTime - time.Millisecond))
+			if r := act(ctx, &p); len(b.Actions()) > 0 || !r.Next.Equal(b.clock.Now().Add(time.Millisecond)) {
+				t.Errorf("while Secrets are being deleted, it does %v, and goes on at %v", b.Actions(), r.Next)
+			}
+			b.drop(next)
+			synctest.Wait()
+		}
+		b.clock.SetTime(b.clock.Now().Add(deletionSettleTime))
 		act(ctx, &p)
 		b.secret("etcd-client")
 		synctest.Wait()
 		act(ctx, &p)
 		b.ClearActions()
-		b.clock.SetTime(epoch.Add(probeAgain))
+		b.clock.SetTime(b.clock.Now().Add(probeAgain))
 		if act(ctx, &p); len(b.Actions()) == 0 {
 			t.Error("copies are never looked at")
 		}
