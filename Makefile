@@ -87,8 +87,8 @@ update: ## Rewrite what verify compares: formatting, go.mod, vendor/, generated 
 	@GO=$(GO) hack/update.sh
 
 .PHONY: test
-test: ## Run the unit tests, the small worlds of the models, and one replacement in the lab
-	@hack/steps.sh test-unit test-replacement
+test: ## Run the unit tests, the small worlds of the models, the simulated scenarios, and one replacement in the lab
+	@hack/steps.sh test-unit simulate test-replacement
 
 .PHONY: test-ci
 test-ci: ## Run what CI runs besides verify and test: the enumeration, planted faults, race detector, integration, more of the lab
@@ -179,7 +179,7 @@ test-fuzz: ## Run every fuzz target for FUZZTIME (default 60s) each
 	@GO=$(GO) FUZZTIME=$(FUZZTIME) hack/fuzz.sh
 
 .PHONY: test-all
-test-all: test test-ci simulate test-model test-oc test-minio test-power-cuts test-bit-flips test-remedies test-next-etcd test-fips test-exhaustive-full test-model-full test-lab-full test-fuzz bench-real-size ## Run everything that tests, the local control plane included
+test-all: test test-ci test-model test-oc test-minio test-power-cuts test-bit-flips test-remedies test-next-etcd test-fips test-exhaustive-full test-model-full test-lab-full test-fuzz bench-real-size ## Run everything that tests, the local control plane included
 
 .PHONY: mutate
 mutate: ## Break the code in small ways and see that a test notices
