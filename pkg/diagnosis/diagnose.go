@@ -170,8 +170,8 @@ func shorten(text string, limit int) string {
 		return head + rest
 	}
 	// A long path or image is cut before one of its parts.
-	if i := strings.IndexByte(tail, '/'); i >= 0 && i < len(tail)/3 {
-		return head + tail[i:]
+	if i := strings.IndexByte(tail[1:], '/'); i >= 0 && i < len(tail)/3 {
+		return head + tail[1+i:]
 	}
 	return head + string([]rune(tail)[1:])
 }

@@ -250,10 +250,7 @@ func (c *cluster) quorumLostInLogs() []Finding {
 }
 
 func (c *cluster) regainQuorum() string {
-	if c.Stock || c.OtherDistribution {
-		return remedy.RegainQuorum("most", "see "+c.manual("", "Disaster recovery"))
-	}
-	return remedy.RegainQuorum("most", remedy.Restore)
+	return remedy.RegainQuorum("most", "see "+c.manual("restore.md", "Disaster recovery"))
 }
 
 func quorumLost(c *cluster) []Finding {

@@ -181,8 +181,8 @@ func (b *builder) quorumHeld() Quorum {
 	}
 	restarts := slices.ContainsFunc(v.SortedMembers, func(m *facts.HostedMember) bool { return !m.Learner && b.mayComeBack(m) })
 	work := word(facts.Known(restarts), "first let installs and maintenance finish, and fix etcd pods that do not run; ", "")
-	return Quorum{facts.False, Finding{rule, quorumLost, message},
-		work + remedy.RegainQuorum(fmt.Sprintf("%d of %d", need, v.Voters), remedy.Restore)}
+	return Quorum{facts.False, Finding{rule, quorumLost, message}, work + remedy.RegainQuorum(fmt.Sprintf("%d of %d", need, v.Voters),
+		"run quorum-restore.sh on a surviving one, or cluster-restore.sh with a backup (docs/restore.md)")}
 }
 
 // unbreakable splits a text where a line may end: between words, but not within a command, so that it can be pasted.
