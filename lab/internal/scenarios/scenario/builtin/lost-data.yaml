@@ -4,7 +4,8 @@ control-planes: 3
 operator-pod: true
 victims: [wiped]
 load: {clients: 6, writes: 240}
-max-write-gap: 2s
+# If the wiped member led, the puts that were on their way to it wait out the clients' timeout of 2 s.
+max-write-gap: 5s
 min-voters: 2
 deadline: 12m
 always:
