@@ -55,7 +55,7 @@ type Config struct {
 type controller struct {
 	*pass.Operator
 	Config
-	// clusterIDs has since when the passes have had the present one, which is empty while they lack etcd's member list.
+	// clusterIDs tracks how long etcd's cluster ID has been the same. It is empty while the member list is unknown.
 	clusterIDs since.Tracker[string]
 	// records has the last pod that brought files to each node since started.
 	records map[facts.NodeName]*corev1.Pod

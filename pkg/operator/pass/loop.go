@@ -52,7 +52,7 @@ type LoopConfig struct {
 	Clock    clock.Clock
 	// Record receives each pass as one line of JSON, before anybody can act on the pass. Nil: nothing is recorded.
 	Record io.Writer
-	// AddFacts add to each Snapshot what controllers know and the Observer does not. The operator's own Observer has them.
+	// AddFacts add to each Snapshot what controllers know and the Observer does not. The operator sets none: its Observer adds them.
 	AddFacts []func(*facts.Snapshot)
 }
 

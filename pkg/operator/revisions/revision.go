@@ -38,7 +38,7 @@ type revision struct {
 	inner   factory.Controller
 	syncing factory.SyncContext
 	allowed bool
-	// unchanged has since when the sources that have no revision yet have been as they are.
+	// unchanged tracks how long the sources of the next revision have stayed the same.
 	unchanged since.Tracker[string]
 }
 
