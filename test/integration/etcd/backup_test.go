@@ -326,12 +326,7 @@ func TestTheHourlyJobMakesABackupAtOnce(t *testing.T) {
 	c := start(t, etcdclienttest.Options{Voters: 1})
 	h := c.hosts[0]
 	c.put(t, h, 0, 1000)
-	// The job makes no backup on a disk that has less than a fifth free, and this machine's may be such a one.
-	folder, err := os.MkdirTemp("/dev/shm", "hourly")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer os.RemoveAll(folder)
+	folder := t.TempDir()
 	command := c.backupOf(t, h, "--hourly", folder)
 	job, err := process.Start("backup", filepath.Join(h.folder, "backup.log"), command[0], command[1:]...)
 	if err != nil {

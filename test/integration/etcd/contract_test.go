@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
+	"github.com/openshift/cluster-etcd-operator/test/integration/process"
 )
 
 // etcdBinary is where `make lab-parts` puts etcd. TEST_ETCD_DIR names a directory below that one with another version.
@@ -28,7 +29,7 @@ func TestMain(m *testing.M) {
 		os.Exit(1)
 	}
 	etcdBinary = path
-	if err := os.Setenv("SHARED_DISK_GIB", fmt.Sprint(sharedDisk>>30)); err != nil {
+	if err := os.Setenv(process.SharedDisk, fmt.Sprint(sharedDisk>>30)); err != nil {
 		panic(err)
 	}
 	os.Exit(m.Run())

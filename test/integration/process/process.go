@@ -29,8 +29,12 @@ var starter = sync.OnceValue(func() chan<- func() {
 	return starts
 })
 
-// Start runs the program at path, called name, with an empty environment: etcd would read flags from ETCD_*, and a proxy has
-// no business here. What it prints is added to the file log.
+// SharedDisk names the variable that makes backups count this machine's disk as a smaller one. Without it they stop
+// when less than a fifth of the disk is free.
+const SharedDisk = "SHARED_DISK_GIB"
+
+// Start runs the program at path, called name, with no variable but SharedDisk: etcd would read flags from ETCD_*, and a proxy
+// has no business here. What it prints is added to the file log.
 func Start(name, log, path string, arguments ...string) (*Process, error) {
 	output, err := os.OpenFile(log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -39,7 +43,7 @@ func Start(name, log, path string, arguments ...string) (*Process, error) {
 	defer output.Close()
 	p := &Process{Name: name, Log: log, command: exec.Command(path, arguments...), ended: make(chan struct{})}
 	p.command.Stdout, p.command.Stderr = output, output
-	p.command.Env = []string{}
+	p.command.Env = []string{SharedDisk + "=" + os.Getenv(SharedDisk)}
 	p.command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	started := make(chan error)
 	starter() <- func() { started <- p.command.Start() }
