@@ -26,8 +26,16 @@ type action struct {
 	at   time.Duration
 	// stops is the voter that is meant to be away for a while, and frees the node that may now be switched off.
 	stops, frees string
-	// knows is how old a fault must be for the operator to have known of it.
-	knows time.Duration
+	// promotes is the learner that gets a vote, and added is since when it has been one.
+	promotes string
+	added    time.Duration
+}
+
+// knewOf reports whether the operator had time to notice a fault before the action. It checks a learner's host and
+// links before it promotes it, so a fault of those is no news if it is older than the learner.
+func (a action) knewOf(cause span) bool {
+	ofLearner := a.promotes != "" && (cause.hosts == nil || slices.Contains(cause.hosts, a.promotes))
+	return cause.to < a.at-faultNotice || ofLearner && cause.to < min(a.added, a.at)
 }
 
 func (a action) String() string { return a.what + " at " + seconds(a.at) }
@@ -55,7 +63,7 @@ func (j *judge) stops() []action {
 				continue
 			}
 			// It stops answering before its process exits.
-			a := action{at: max(answered[m.Name], before.At-stopTime), stops: m.Name, knows: faultNotice}
+			a := action{at: max(answered[m.Name], before.At-stopTime), stops: m.Name}
 			switch {
 			case moved:
 				a.what = "the restart of " + m.Name + " for its new address"
@@ -100,7 +108,7 @@ func (j *judge) defragmentations() []action {
 		}
 		for _, m := range j.sampleAt(e.At).Members {
 			if named(e.Message, m.Name) {
-				found = append(found, action{what: "the defragmentation of " + m.Name, at: e.At, stops: m.Name, knows: faultNotice})
+				found = append(found, action{what: "the defragmentation of " + m.Name, at: e.At, stops: m.Name})
 			}
 		}
 	}
@@ -127,11 +135,9 @@ func (j *judge) voteChanges() []action {
 			added[c.member.ID] = c.hi
 		case c.byHand:
 		case c.action == history.PromoteLearner:
-			// No fault that is older than the learner is news to its promotion.
-			knows := min(faultNotice, max(c.lo-added[c.member.ID], 0))
-			found = append(found, action{what: "the promotion of " + label(c.member), at: c.lo, knows: knows})
+			found = append(found, action{what: "the promotion of " + label(c.member), at: c.lo, promotes: c.member.Name, added: added[c.member.ID]})
 		case c.member.Voter:
-			found = append(found, action{what: "the removal of " + label(c.member), at: c.lo, knows: faultNotice})
+			found = append(found, action{what: "the removal of " + label(c.member), at: c.lo})
 		}
 	}
 	return found
@@ -142,14 +148,14 @@ func (j *judge) grants() []action {
 	var found []action
 	for _, e := range j.guardEvictions() {
 		node := strings.TrimPrefix(e.pod, guardPrefix)
-		found = append(found, action{what: "the eviction of " + e.pod, at: e.at, frees: node, knows: faultNotice})
+		found = append(found, action{what: "the eviction of " + e.pod, at: e.at, frees: node})
 	}
 	for _, r := range j.Requests {
 		node, guard := strings.CutPrefix(r.Name, guardPrefix)
 		if !guard || !r.Operator() || !r.Granted() || r.Verb != "delete" || r.Resource != "pods" {
 			continue
 		}
-		a := action{what: "the deletion of " + r.Name, at: r.At, knows: faultNotice}
+		a := action{what: "the deletion of " + r.Name, at: r.At}
 		if j.sampleAt(r.At + stepGrace).NodeNamed(node).Cordoned {
 			a.frees = node
 		}
@@ -174,7 +180,7 @@ func (j *judge) leaderChanges() (transfers []action, elections []time.Duration) 
 			return f.At-transferTime <= p.At && p.At <= f.MembersAt && p.MovesLeaderTo(history.MemberID(next.ID))
 		}):
 			what := fmt.Sprintf("the transfer of leadership from %s to %s", leader.Name, next.Name)
-			transfers = append(transfers, action{what: what, at: led, knows: faultNotice})
+			transfers = append(transfers, action{what: what, at: led})
 		default:
 			elections = append(elections, f.At)
 		}

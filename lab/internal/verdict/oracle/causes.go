@@ -14,7 +14,11 @@ import (
 // This file says when the scenario may have caused a new fault.
 
 // span is a time in which a fault began, or may have.
-type span struct{ from, to time.Duration }
+type span struct {
+	from, to time.Duration
+	// hosts are those that it hit, if the lab knows them.
+	hosts []string
+}
 
 var (
 	// apiCommand is a step that only speaks to the API server.
@@ -42,20 +46,20 @@ func (j *judge) linksByHand(at time.Duration) bool {
 func (j *judge) newFaults(actions []action, elections []time.Duration) []span {
 	var found []span
 	for _, at := range elections {
-		found = append(found, span{at, at})
+		found = append(found, span{from: at, to: at})
 	}
 	for _, s := range j.Steps {
 		act, _, _ := strings.Cut(s.Name, " ")
 		switch harm, _ := faults.Named(act); {
 		case opaque(s) && inBackground.MatchString(s.Name) && j.linksByHand(s.From):
-			found = append(found, span{s.From, j.closing()})
+			found = append(found, span{from: s.From, to: j.closing()})
 		case opaque(s), act == "remove-member", act == "fragment", harm != nil && harm.Effect == faults.MayRestart:
-			found = append(found, span{s.From, s.To})
+			found = append(found, span{from: s.From, to: s.To})
 		}
 	}
 	for _, i := range j.Intervals {
 		if i.What != history.OperatorDown && i.What != history.Intercepted && !j.switchedOffDrained(i, actions) {
-			found = append(found, span{i.From, i.From})
+			found = append(found, span{from: i.From, to: i.From, hosts: []string{i.Subject, i.Peer}})
 		}
 	}
 	return found
@@ -68,7 +72,7 @@ func (j *judge) switchedOffDrained(down history.Interval, actions []action) bool
 	if down.What != history.HostDown || !granted {
 		return false
 	}
-	since := grant.at - grant.knows
+	since := grant.at - faultNotice
 	return !slices.ContainsFunc(j.Intervals, func(i history.Interval) bool {
 		lasts := since <= i.From && i.From <= down.From && down.From <= cmp.Or(i.To, j.closing())+recent
 		return lasts && (i.What == history.LinkCut || i.What == history.HostDown && i.Subject != down.Subject)

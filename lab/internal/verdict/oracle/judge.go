@@ -200,11 +200,11 @@ func (j *judge) dark(gap history.Gap) bool {
 }
 
 // withoutQuorum: the scenario kept a majority of the members down, so nothing could change that etcd stores. A member that
-// restarts meanwhile answers nothing.
+// restarts meanwhile answers nothing. A gap begins at the last sample, so before the fault.
 func (j *judge) withoutQuorum(gap history.Gap) bool {
 	down := map[string]bool{}
 	for _, i := range j.Intervals {
-		if i.What == history.HostDown && i.From <= gap.From && gap.To <= i.To+apiServerWarm {
+		if i.What == history.HostDown && i.From <= gap.From+longestGap && gap.To <= i.To+apiServerWarm {
 			down[i.Subject] = true
 		}
 	}

@@ -358,11 +358,9 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 			w.change(11*second, 14*second, func(f *facts.Facts) { f.ObjectsProblem = "no" })
 			w.change(16*second, w.End.At, func(f *facts.Facts) { f.Connections = 2 })
 		}, recorded, NotProven, "the objects were not seen"},
-		"nothing was seen after the scenario had switched off two of three hosts": {nil, func(w *world) {
+		"nothing was seen after the scenario had switched off one of three hosts": {nil, func(w *world) {
 			w.change(11*second, 14*second, func(f *facts.Facts) { f.MembersProblem, f.ObjectsProblem = "no", "no" })
-			for _, host := range []string{"ma", "mb"} {
-				w.Intervals = append(w.Intervals, history.Interval{From: 11 * second, To: 12 * second, What: history.HostDown, Subject: host})
-			}
+			w.Intervals = append(w.Intervals, history.Interval{From: 11 * second, To: 12 * second, What: history.HostDown, Subject: "ma"})
 		}, recorded, NotProven, "were not seen for"},
 		"a recording whose samples end long before it": {nil, func(w *world) { w.End.At += 10 * second }, recorded, NotProven, "were not seen for 8.2 s"},
 		"a step that failed":                           {nil, func(w *world) { w.End.Stopped = "line 3: no" }, steps, Broken, "line 3: no"},
@@ -688,6 +686,12 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 			w.change(11*second, 14*second, func(f *facts.Facts) { f.MembersProblem, f.ObjectsProblem = "no", "no" })
 			for _, host := range []string{"ma", "mb", "mc"} {
 				w.Intervals = append(w.Intervals, history.Interval{From: 11 * second, To: 12 * second, What: history.HostDown, Subject: host})
+			}
+		}},
+		"no member answers right after a majority was cut off": {nil, func(w *world) {
+			w.change(11*second, 14*second, func(f *facts.Facts) { f.MembersProblem = "no" })
+			for _, host := range []string{"ma", "mb"} {
+				w.Intervals = append(w.Intervals, history.Interval{From: 11 * second, To: 14 * second, What: history.HostDown, Subject: host})
 			}
 		}},
 		"all hosts were off and on again within the last sample that has an answer": {nil, func(w *world) {

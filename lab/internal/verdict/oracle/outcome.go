@@ -46,7 +46,7 @@ func (j *judge) outcomes() {
 			until = max(until, j.cordonedUntil(a.frees, a.at))
 		}
 		for _, cause := range causes {
-			if cause.to >= a.at-a.knows {
+			if !a.knewOf(cause) {
 				until = min(until, cause.from)
 			}
 		}

@@ -176,6 +176,8 @@ func TestActionsAreJudgedByWhatFollows(t *testing.T) {
 		"the defragmentation of a bridge":   {s().cut(10).defragment(50, "ma").outage(50, 70), quorum, "the defragmentation of ma"},
 		"a replacement":                     {story: s().join(50).transfer(58, "mb").remove(60, "ma")},
 		"a new voter that is then cut off":  {s().step(48, byHand).join(50).remove(60, "ma").away(59, 150, "md"), voters, "the promotion of md"},
+		"a fresh cut beside a promotion":    {story: s().cut(48).join(50).transfer(56, "mb").away(56, 90, "mc")},
+		"an old cut beside a promotion":     {s().cut(30).join(50).away(56, 90, "mc"), voters, "the promotion of md"},
 		"a new voter that is cut off later": {story: s().join(50).step(70, byHand).away(70, 150, "md")},
 		"the removal of a dead voter":       {story: s().away(10, storyEnd, "mc").remove(60, "mc")},
 		"the removal of a bridge":           {s().cut(10).remove(60, "ma").outage(60, 90), quorum, "the removal of ma"},
