@@ -131,7 +131,8 @@ func runsUnasked(f facts.Facts, name string) bool {
 func (j *judge) observedBy(pass history.Pass) time.Duration {
 	until := pass.At + seenAfter
 	for _, i := range j.Intervals {
-		if pass.Operator != "" || i.What != history.OperatorDown || i.From < pass.At || i.From > until {
+		stopped := i.What == history.OperatorDown && i.From >= pass.At || j.pausedWithHost(pass, i)
+		if pass.Operator != "" || !stopped || i.From > until {
 			continue
 		}
 		if i.To == 0 {
@@ -140,6 +141,15 @@ func (j *judge) observedBy(pass history.Pass) time.Duration {
 		until = max(until, i.To+seenAfter)
 	}
 	return until
+}
+
+// pausedWithHost reports whether a host was paused, and no pass followed this one until it resumed: the operator ran there.
+func (j *judge) pausedWithHost(pass history.Pass, down history.Interval) bool {
+	return down.What == history.HostDown && pass.At < down.To &&
+		slices.ContainsFunc(j.Steps, func(s history.Step) bool {
+			return s.Name == "pause "+down.Subject && s.From <= down.From && down.From <= s.To
+		}) &&
+		!slices.ContainsFunc(j.Passes, func(p history.Pass) bool { return pass.At < p.At && p.At < down.To })
 }
 
 func role(id string, learner bool) string {

@@ -3,6 +3,7 @@ package oracle
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/facts"
 	"github.com/openshift/cluster-etcd-operator/lab/internal/verdict/history"
@@ -30,6 +31,26 @@ func TestALearnerThatWasUpdatedByHandReplacesNoVoter(t *testing.T) {
 		w.Steps = append(w.Steps, history.Step{Name: "run " + command, From: 19 * second, To: 21 * second})
 		if got := Judge(w.Recording).Claim("voters never drop below what is wanted"); got.Result != want {
 			t.Errorf("after %s the claim is %q (%s), want %q", command, got.Result, got.Evidence, want)
+		}
+	}
+}
+
+func TestAPassOnAPausedHostEndsAfterItResumes(t *testing.T) {
+	for name, test := range map[string]struct {
+		step        string
+		next, until time.Duration
+	}{
+		"the operator's host": {"pause mb", 31 * second, 30*second + seenAfter},
+		"another host":        {"pause mb", 20 * second, 10*second + seenAfter},
+		"a host that is off":  {"terminate mb", 31 * second, 10*second + seenAfter},
+	} {
+		j := &judge{Recording: history.Recording{
+			Steps:     []history.Step{{Name: test.step, From: 9 * second, To: 9 * second}},
+			Intervals: []history.Interval{{From: 9 * second, To: 30 * second, What: history.HostDown, Subject: "mb"}},
+			Passes:    []history.Pass{{At: 10 * second}, {At: test.next}},
+		}}
+		if until := j.observedBy(j.Passes[0]); until != test.until {
+			t.Errorf("%s: the pass has observed by %s, want %s", name, until, test.until)
 		}
 	}
 }
