@@ -773,6 +773,10 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 		"the eviction of a guard that cannot be spared is refused": {nil, func(w *world) {
 			w.evict(14800*time.Millisecond, "etcd-guard-mb", 429)
 		}},
+		"a guard is evicted that was deleted since the last sample": {nil, func(w *world) {
+			w.Steps = append(w.Steps, history.Step{Name: "delete Pod etcd-guard-mb", From: 14790 * time.Millisecond, To: 14790 * time.Millisecond})
+			w.evict(14800*time.Millisecond, "etcd-guard-mb", 201)
+		}},
 		"a guard that is not Ready is evicted": {nil, func(w *world) {
 			w.change(0, time.Hour, func(f *facts.Facts) {
 				f.Guards = append(slices.Clone(f.Guards), facts.Guard{Name: "etcd-guard-mz", Node: "mz"})

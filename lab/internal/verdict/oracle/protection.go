@@ -177,7 +177,7 @@ func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
 		}
 		last := before[len(before)-1]
 		guard := slices.IndexFunc(last.Guards, func(g facts.Guard) bool { return g.Name == e.pod })
-		if guard < 0 || !last.Guards[guard].Ready || last.Guards[guard].Deleting {
+		if guard < 0 || !last.Guards[guard].Ready || last.Guards[guard].Deleting || j.deletedSince(last.ObjectsAt, e) {
 			// One that is not Ready protects nothing, and one that is deleting counts as gone.
 			continue
 		}
@@ -191,6 +191,15 @@ func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
 		}
 	}
 	return wrong, fatal
+}
+
+// deletedSince reports whether the scenario or the operator deleted the evicted pod between a sample and its eviction.
+func (j *judge) deletedSince(sampled time.Duration, e eviction) bool {
+	return slices.ContainsFunc(j.Steps, func(s history.Step) bool {
+		return s.Name == "delete Pod "+e.pod && sampled <= s.To && s.To <= e.at
+	}) || slices.ContainsFunc(j.Requests, func(r history.Request) bool {
+		return r.Verb == "delete" && r.Resource == "pods" && r.Name == e.pod && r.Granted() && sampled <= r.At && r.At < e.at
+	})
 }
 
 // spared reports whether the first sample after an eviction finds as many other guards
