@@ -15,6 +15,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts/factstest"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -129,6 +130,38 @@ func TestNothingIsRemovedWithoutARecordOrAPermit(t *testing.T) {
 			if got := h.takeSent(); len(got) > 0 || h.condition("Degraded").Status != yes {
 				h.Errorf("%s: sent %q, and Degraded is %+v", name, got, h.condition("Degraded"))
 			}
+		})
+	}
+}
+
+// R10.2
+func TestANewerPassOverrulesACallWhoseRecordIsBeingWritten(t *testing.T) {
+	wait := func(p *pass.Pass) { p.Membership = membership.Decision{Action: membership.Wait} }
+	for name, test := range map[string]struct {
+		news func(*pass.Pass)
+		sent []string
+	}{
+		"nothing new":        {func(*pass.Pass) {}, []string{"remove 2 at 1"}},
+		"nothing is known":   {func(p *pass.Pass) { wait(p); p.Snapshot.MemberList = facts.Unknown }, []string{"remove 2 at 1"}},
+		"another decision":   {wait, nil},
+		"a voter has failed": {func(p *pass.Pass) { p.Snapshot.Members[2].Health = facts.Unhealthy }, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run(t, func(h *harness) {
+				h.settle()
+				<-time.After(6 * time.Second)
+				newer := h.observe(remove(h, 2, 0))
+				test.news(&newer)
+				h.kube.PrependReactor("create", "configmaps", func(k8stesting.Action) (bool, runtime.Object, error) {
+					h.source.Publish(newer)
+					return false, nil, nil
+				})
+				h.sync(h.observe(remove(h, 2, 0)))
+				h.wantSent(test.sent...)
+				if test.sent == nil {
+					h.wantRecorded("after a call that was not sent")
+				}
+			})
 		})
 	}
 }

@@ -1,6 +1,7 @@
 package pass
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -107,7 +108,7 @@ func (c Calls) sendRecorded(ctx context.Context, p *Pass, kind facts.CallKind, m
 	if err != nil {
 		return err
 	}
-	if err = c.Operator.CheckAge(p); err == nil {
+	if err = cmp.Or(c.Operator.CheckAge(p), c.checkStillDecided(p, kind)); err == nil {
 		err = c.Send(ctx, send)
 	}
 	// A removal or promotion that was made shows in the member list. The entry of an earlier attempt stays, since
@@ -119,6 +120,16 @@ func (c Calls) sendRecorded(ctx context.Context, p *Pass, kind facts.CallKind, m
 		klog.FromContext(ctx).Error(left, "a call that was answered stays recorded until it is ruled out", "call", key)
 	}
 	return err
+}
+
+// checkStillDecided returns Outdated if a promotion or removal was overruled while its record was written.
+func (c Calls) checkStillDecided(p *Pass, kind facts.CallKind) error {
+	newer := c.Operator.newerPass(p)
+	if kind.Stops() || newer == nil || newer.Unread() ||
+		newer.Membership.Action == p.Membership.Action && newer.Membership.Member == p.Membership.Member {
+		return nil
+	}
+	return Outdated("a newer pass has decided otherwise")
 }
 
 // Forget deletes the entries of the record that can no longer land, by their keys and values.

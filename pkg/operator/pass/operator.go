@@ -154,10 +154,30 @@ func (o *Operator) ConfirmObjects(ctx context.Context, p *Pass) (*Pass, error) {
 	return now, nil
 }
 
-// CheckAge returns Outdated when a pass is too old for a write that rests on it.
+// CheckAge returns Outdated when a pass is too old for a write that rests on it, or a newer one has found that a voter
+// failed. That is no rare chance: the requests before a write hang when a voter fails.
 func (o *Operator) CheckAge(p *Pass) error {
 	if o.Clock.Since(p.Snapshot.ObservedAt) > maxPassAge {
 		return Outdated("reading the cluster took longer than " + maxPassAge.String())
+	}
+	if newer := o.newerPass(p); newer != nil {
+		for _, m := range newer.Snapshot.Members {
+			was := facts.First(p.Snapshot.Members, func(old facts.Member) bool { return old.ID == m.ID })
+			if !m.Learner && m.Health == facts.Unhealthy && was.Health == facts.Healthy {
+				return Outdated("member " + m.Label() + " has failed since the decision")
+			}
+		}
+	}
+	return nil
+}
+
+// newerPass returns the latest pass if that is not p; nil otherwise. Passes go on while a controller waits for an answer.
+func (o *Operator) newerPass(p *Pass) *Pass {
+	if o.Source == nil {
+		return nil
+	}
+	if latest := o.Source.Latest(); latest != nil && latest.Number > p.Number {
+		return latest
 	}
 	return nil
 }
