@@ -132,6 +132,22 @@ func TestWaitHoldAndExpect(t *testing.T) {
 	}
 }
 
+func TestTheStepAfterACommandIsNotJudgedByAnEarlierSample(t *testing.T) {
+	for name, next := range map[string]facts.Facts{"a new sample": {ObjectsAt: time.Hour}, "no API server": {ObjectsProblem: "refused"}} {
+		t.Run(name, func(t *testing.T) {
+			p, _ := newPlayer(t, "name: s\nsteps:\n- run: {command: ['true']}\n- expect: {that: voters == 0}\n")
+			p.addSample(voters(0, 3))
+			late := time.AfterFunc(200*time.Millisecond, func() { p.addSample(next) })
+			defer late.Stop()
+			for _, step := range p.scenario.Steps {
+				if err := p.do(t.Context(), t.Context(), step); err != nil {
+					t.Fatal(err)
+				}
+			}
+		})
+	}
+}
+
 func TestExpectAnEventOrACondition(t *testing.T) {
 	p, _ := newPlayer(t, "name: s\nsteps: [{cordon: {node: a}}]\n")
 	p.event(facts.Event{Reason: "MemberRemove", Object: "Machine/a", Message: "removed a for good"})

@@ -286,6 +286,7 @@ func (p *Player) run(ctx context.Context, action *scenario.Run) error {
 		command.Env = append(os.Environ(), "ETCDCTL_ENDPOINTS="+p.endpoints())
 		output, err := command.CombinedOutput()
 		if err == nil {
+			p.catchUp(ctx)
 			return nil
 		}
 		// An attempt that the deadline cut short says less than the one before.
@@ -299,6 +300,16 @@ func (p *Player) run(ctx context.Context, action *scenario.Run) error {
 			return fmt.Errorf("%w: %w", context.Cause(ctx), last)
 		}
 	}
+}
+
+// catchUp waits for a sample that was read from now on. An earlier one lacks what
+// a command has just done or seen, and would end the next wait too soon.
+func (p *Player) catchUp(ctx context.Context) {
+	now := p.writer.Now()
+	// No API server may answer, which is for the next step to judge.
+	_ = p.await(ctx, "a new sample", attemptTimeout, func(f facts.Facts) (bool, error) {
+		return f.ObjectsAt >= now || f.ObjectsProblem != "", nil
+	})
 }
 
 // endpoints are the members that etcdctl can ask at the moment.
