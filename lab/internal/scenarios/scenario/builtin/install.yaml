@@ -24,15 +24,16 @@ steps:
 # The installer would wait for three voters.
 - run:
     command: [kubectl, create, configmap, -n, kube-system, bootstrap, --from-literal=status=complete]
+# Without the flags, kubectl parses the API's schema for each object, which takes half a minute on busy cores.
 - run:
-    command: [kubectl, apply, -f, rendered]
+    command: [kubectl, apply, --validate=false, --openapi-patch=false, -f, rendered]
 - hold:
     that: member("etcd-bootstrap").voter
     for: 15s
 - resume-etcd: {host: $late}
 - wait: {until: 'not hostsMember("etcd-bootstrap")', within: 3m}
 - run:
-    command: [kubectl, apply, -f, rendered]
+    command: [kubectl, apply, --validate=false, --openapi-patch=false, -f, rendered]
 # There was never another signer.
 - run:
     command:
