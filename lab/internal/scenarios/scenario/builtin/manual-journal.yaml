@@ -129,7 +129,7 @@ steps:
       time=$$(cat good)
       lab-ssh master-1 sudo /etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member list-backups
       lab-ssh master-1 sudo /usr/local/bin/cluster-restore.sh --dry-run --at $$time >plan
-      lab-ssh master-1 $$(tail -1 plan | grep "cluster-restore.sh --revision")
+      eval "lab-ssh master-1 $$(tail -1 plan | grep "cluster-restore.sh --revision")"
     within: 5m
 - run:
     command:

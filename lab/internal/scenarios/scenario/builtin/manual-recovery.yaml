@@ -26,7 +26,7 @@ steps:
     - -ec
     - |
       lab-ssh master-0 sudo /usr/local/bin/cluster-restore.sh --dry-run --at latest --lost master-1,master-2 >plan
-      lab-ssh master-0 $$(tail -1 plan | grep quorum-restore.sh)
+      eval "lab-ssh master-0 $$(tail -1 plan | grep quorum-restore.sh)"
     within: 4m
 - run:
     command:
