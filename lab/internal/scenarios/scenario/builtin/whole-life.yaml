@@ -41,6 +41,7 @@ steps:
     until: revision == 2 and operator("Progressing").status == "False" and budget.disruptionsAllowed == 1
     within: 2m
 - operator: {do: stop}
+- delete: {object: {apiVersion: v1, kind: ConfigMap, namespace: openshift-etcd, name: etcd-pod}}
 - run: {command: [sh, -c, 'former-operator come-back next-etcd >> log/former-operator.log 2>&1'], within: 12m}
 - run: {command: [sh, -c, 'etcdctl get /registry/configmaps/default/first-day | grep -qa on-the-first-day']}
 finally:
