@@ -777,6 +777,10 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 			w.Steps = append(w.Steps, history.Step{Name: "delete Pod etcd-guard-mb", From: 14790 * time.Millisecond, To: 14790 * time.Millisecond})
 			w.evict(14800*time.Millisecond, "etcd-guard-mb", 201)
 		}},
+		"a guard is evicted that the operator deleted since the last sample": {nil, func(w *world) {
+			w.Requests = append(w.Requests, history.Request{At: 14790 * time.Millisecond, Verb: "delete", Resource: "pods", Name: "etcd-guard-mb", Code: 200})
+			w.evict(14800*time.Millisecond, "etcd-guard-mb", 201)
+		}},
 		"a guard that is not Ready is evicted": {nil, func(w *world) {
 			w.change(0, time.Hour, func(f *facts.Facts) {
 				f.Guards = append(slices.Clone(f.Guards), facts.Guard{Name: "etcd-guard-mz", Node: "mz"})

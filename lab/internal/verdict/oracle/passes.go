@@ -48,6 +48,9 @@ const (
 	seenAfter  = 8 * time.Second
 )
 
+// longestObservation is what a pass takes whose two tries to list the members, and then its probes, wait for their timeouts.
+const longestObservation = 15 * time.Second
+
 // onTheWay reports whether a list is what stands between two changes. Both can happen between two samples. A member that
 // only the list has may be an invention, so it does not count.
 func onTheWay(before, list, after []string) bool {
@@ -126,10 +129,17 @@ func runsUnasked(f facts.Facts, name string) bool {
 	return f.Process(name).PID != 0 && len(addresses) > 0 && !slices.Contains(addresses, f.Member(name).Address)
 }
 
-// observedBy is when the pass finished observing. A pass that is stopped
-// meanwhile sees the rest when it resumes.
+// observedBy is when the pass finished observing. One that no other follows for long may still be waiting for etcd. A pass
+// that is stopped meanwhile sees the rest when it resumes.
 func (j *judge) observedBy(pass history.Pass) time.Duration {
-	until := pass.At + seenAfter
+	next := slices.IndexFunc(j.Passes, func(p history.Pass) bool { return p.Process == pass.Process && p.At > pass.At })
+	endIfRunningFrom := func(from time.Duration) time.Duration {
+		if next < 0 {
+			return from + longestObservation
+		}
+		return min(max(j.Passes[next].At+seenBefore, from+seenAfter), from+longestObservation)
+	}
+	until := endIfRunningFrom(pass.At)
 	for _, i := range j.Intervals {
 		stopped := i.What == history.OperatorDown && i.From >= pass.At || j.pausedWithHost(pass, i)
 		if pass.Operator != "" || !stopped || i.From > until {
@@ -138,7 +148,7 @@ func (j *judge) observedBy(pass history.Pass) time.Duration {
 		if i.To == 0 {
 			return j.closing()
 		}
-		until = max(until, i.To+seenAfter)
+		until = max(until, endIfRunningFrom(i.To))
 	}
 	return until
 }

@@ -35,14 +35,15 @@ func TestALearnerThatWasUpdatedByHandReplacesNoVoter(t *testing.T) {
 	}
 }
 
-func TestAPassOnAPausedHostEndsAfterItResumes(t *testing.T) {
+func TestWhenAPassHasObserved(t *testing.T) {
 	for name, test := range map[string]struct {
 		step        string
 		next, until time.Duration
 	}{
-		"the operator's host": {"pause mb", 31 * second, 30*second + seenAfter},
-		"another host":        {"pause mb", 20 * second, 10*second + seenAfter},
-		"a host that is off":  {"terminate mb", 31 * second, 10*second + seenAfter},
+		"the operator's host is paused":         {"pause mb", 31 * second, 30*second + seenAfter},
+		"another host is paused":                {"pause mb", 11 * second, 10*second + seenAfter},
+		"it waits for etcd until the next pass": {"partition mb", 20 * second, 21 * second},
+		"it does not wait past its timeouts":    {"terminate mb", 31 * second, 10*second + longestObservation},
 	} {
 		j := &judge{Recording: history.Recording{
 			Steps:     []history.Step{{Name: test.step, From: 9 * second, To: 9 * second}},
