@@ -49,6 +49,14 @@ func (q *Request) Cached() bool {
 	return q.resource == nil || q.query.Get("resourceVersion") == "0" || q.Verb == "watch" && !q.query.Has("sendInitialEvents")
 }
 
+// Version returns the resourceVersion that the request's object has now, if it exists. The lock must be held.
+func (q *Request) Version() string {
+	if q.resource == nil || q.resource.items[q.Namespace+"/"+q.Name] == nil {
+		return ""
+	}
+	return q.resource.items[q.Namespace+"/"+q.Name].GetResourceVersion()
+}
+
 func (q *Request) String() string {
 	return strings.TrimSpace(q.Verb + " " + path.Join(q.Resource, q.Subresource) + " " + path.Join(q.Namespace, q.Name))
 }

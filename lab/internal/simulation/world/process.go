@@ -137,8 +137,16 @@ func (p *process) Ask(ctx context.Context, q *api.Request, serve func() *http.Re
 			return read(p.world, serve), nil
 		}
 		var response *http.Response
-		received := time.Now()
-		if err := p.throughEtcd(ctx, q.Writes(), func() { response = serve(); p.record(q, received, response.StatusCode) }); err != nil {
+		received, version := time.Now(), read(p.world, q.Version)
+		if err := p.throughEtcd(ctx, q.Writes(), func() {
+			// A real API server has etcd compare the version that it read, and tries again only while its client waits.
+			// The operator has to bear the worse case, that its late write lands on a newer object.
+			if p.pod == "" && q.Writes() && ctx.Err() != nil && q.Version() != version {
+				return
+			}
+			response = serve()
+			p.record(q, received, response.StatusCode)
+		}); err != nil {
 			return nil, err
 		}
 		return response, p.online(ctx)
