@@ -163,7 +163,7 @@ func (j *judge) changes() {
 		}
 		if c.decided == nil {
 			undecided = append(undecided, faultAt(times(c.hi), "%s, and no pass decided that", c))
-		} else if last != nil && last.decided != nil && !shows(c.decided, *last) && (!last.held || c.decided.At > last.hi) {
+		} else if last != nil && last.decided != nil && !shows(c.decided, *last) && !overlap(*last, *c) {
 			blind = append(blind, faultAt(times(c.decided.At, last.hi, c.hi), "%s by a pass of %s that did not see that %s", c, seconds(c.decided.At), last))
 		}
 		last = c
@@ -204,6 +204,13 @@ func (c change) dead() bool {
 	return !slices.ContainsFunc(c.decided.Snapshot.Members, func(m history.PassMember) bool {
 		return m.ID == c.decided.Membership.Member && well(m)
 	})
+}
+
+// overlap reports whether one of two changes was held back while the other was decided. Only one that leaves the healthy
+// voters alone may overtake an open call (rule R10.6).
+func overlap(first, second change) bool {
+	harmless := first.action == history.AddLearner || first.action == history.RemoveMember && (first.member.Learner || first.dead())
+	return first.held && second.decided.At <= first.hi || harmless && second.held && second.sent < first.decided.At
 }
 
 // shows reports whether the pass's own member list has the change.

@@ -36,6 +36,30 @@ func TestACallThatWasHeldBackIsJudgedByWhenItWasSent(t *testing.T) {
 	}
 }
 
+func TestWhatMayOvertakeARemovalThatWasHeldBack(t *testing.T) {
+	for name, test := range map[string]struct {
+		before, after string
+		held          bool
+		want          Result
+	}{
+		"an add":                       {"a b c d", "a b c d -e", true, Holds},
+		"an add, but nothing was held": {"a b c d", "a b c d -e", false, Broken},
+		"a promotion":                  {"a b c d -e", "a b c d e", true, Broken},
+	} {
+		const machines = "A b c d e"
+		w := play([]stage{{10 * second, test.before, machines, 3}, {5 * second, test.after, machines, 3}, {5 * second, test.after[2:], machines, 3}})
+		// The last pass that decided the removal began before the other change.
+		w.pass(8*second).Membership, w.pass(14*second).Membership = w.pass(14*second).Membership, w.pass(8*second).Membership
+		if test.held {
+			w.Steps = append(w.Steps, history.Step{Name: "intercept etcd remove", From: 2 * second, To: 8 * second})
+			w.Intervals = append(w.Intervals, history.Interval{What: history.Intercepted, From: 2 * second, To: 15 * second})
+		}
+		if got := Judge(w.Recording).Claim("no change is made before the last one was seen"); got.Result != test.want {
+			t.Errorf("%s: %s %s, want %s", name, got.Result, got, test.want)
+		}
+	}
+}
+
 func TestAnAddThatWasHeldBackMayLeaveASecondLearner(t *testing.T) {
 	for step, want := range map[string]Result{"intercept etcd add": Holds, "intercept etcd list": Broken} {
 		w := play([]stage{{10 * second, "a b c", "a b c d e", 3}, {5 * second, "a b c -d -e", "a b c d e", 3}})
