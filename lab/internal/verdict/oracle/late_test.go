@@ -46,7 +46,7 @@ func TestWhatMayOvertakeARemovalThatWasHeldBack(t *testing.T) {
 		"an add, but nothing was held": {"a b c d", "a b c d -e", false, Broken},
 		"a promotion":                  {"a b c d -e", "a b c d e", true, Broken},
 	} {
-		const machines = "A b c d e"
+		const machines = "-a b c d e"
 		w := play([]stage{{10 * second, test.before, machines, 3}, {5 * second, test.after, machines, 3}, {5 * second, test.after[2:], machines, 3}})
 		// The last pass that decided the removal began before the other change.
 		w.pass(8*second).Membership, w.pass(14*second).Membership = w.pass(14*second).Membership, w.pass(8*second).Membership
@@ -80,6 +80,18 @@ func TestTheLoadIsNotJudgedWhileTheScenarioKeepsAMajorityDown(t *testing.T) {
 		}
 		if got := Judge(w.Recording).Claim("the load was as strong as asked"); got.Result != want {
 			t.Errorf("with %s down: %s %s, want %s", down, got.Result, got, want)
+		}
+	}
+}
+
+func TestARemovalIsNotBlamedForHostsThatWentDownRightAfterIt(t *testing.T) {
+	for down, want := range map[time.Duration]Result{10*second - time.Millisecond: Holds, 9 * second: Broken} {
+		w := play([]stage{{10 * second, "a b c d", "-a b c d", 3}, {10 * second, "B C d", "-a b c d", 3}})
+		for _, host := range []string{"mb", "mc"} {
+			w.Intervals = append(w.Intervals, history.Interval{What: history.HostDown, Subject: host, From: down, To: 20 * second})
+		}
+		if got := Judge(w.Recording).Claim("after each removal healthy voters are a quorum"); got.Result != want {
+			t.Errorf("down at %s: %s %s, want %s", down, got.Result, got, want)
 		}
 	}
 }

@@ -76,6 +76,11 @@ func (j *judge) removals(before, after facts.Facts) (needed, quorum []fault) {
 		remaining[m.ID] = true
 	}
 	voters, healthy := after.Voters()
+	// A host that went down between two samples in close succession may have done so after the removal.
+	knowable := after.MembersAt
+	if after.MembersAt-before.At <= stepGrace {
+		knowable = before.At
+	}
 	// Where no operator runs, the steps do its part.
 	byPerson := !j.Start.ByHand && j.byHand(change{lo: before.MembersAt, hi: after.MembersAt})
 	for _, m := range before.Members {
@@ -89,7 +94,7 @@ func (j *judge) removals(before, after facts.Facts) (needed, quorum []fault) {
 		// counts as the sample before saw it.
 		well := healthy
 		for _, other := range after.Members {
-			busy := before.Member(other.Name).Healthy && !j.during(history.HostDown, other.Name, after.MembersAt, recent)
+			busy := before.Member(other.Name).Healthy && !j.during(history.HostDown, other.Name, knowable, recent)
 			if other.Voter && !other.Healthy && (busy || j.servesClient(other, after.MembersAt)) {
 				well++
 			}
