@@ -95,3 +95,26 @@ func TestARemovalIsNotBlamedForHostsThatWentDownRightAfterIt(t *testing.T) {
 		}
 	}
 }
+
+func TestAHookMayBeStrippedRightAfterThePromotion(t *testing.T) {
+	const operator = "system:serviceaccount:openshift-etcd-operator:etcd-operator"
+	for name, test := range map[string]struct {
+		machine string
+		written time.Duration
+		code    int
+		want    Result
+	}{
+		"written just before": {"md", 20*second - time.Millisecond, 200, Holds},
+		"refused":             {"md", 20*second - time.Millisecond, 409, Broken},
+		"of another Machine":  {"mc", 20*second - time.Millisecond, 200, Broken},
+		"stripped long ago":   {"md", 14 * second, 200, Broken},
+		"written afterwards":  {"md", 21 * second, 200, Broken},
+	} {
+		w := play(stages())
+		w.change(15*second, 25*second, func(f *facts.Facts) { f.Machines[3].Hooked = false })
+		w.Requests = append(w.Requests, history.Request{At: test.written, User: operator, Verb: "patch", Resource: "machines", Name: test.machine, Code: test.code})
+		if got := Judge(w.Recording).Claim("nobody is promoted on a Machine that is deleting or has no hook"); got.Result != test.want {
+			t.Errorf("%s: %s %s, want %s", name, got.Result, got, test.want)
+		}
+	}
+}

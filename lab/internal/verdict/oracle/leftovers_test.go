@@ -17,7 +17,7 @@ func TestWhereMachinesAreLeftoversNodesCountAndNobodyAsksForHooks(t *testing.T) 
 	if got := leastAvailable(f); got != 4 {
 		t.Errorf("the budget keeps %d guards of 5 nodes, want 4", got)
 	}
-	if why := unfit(f, f, f.Members[0]); why != "" {
+	if why := new(judge).unfit(f, f, f.Members[0], 0); why != "" {
 		t.Errorf("%s may not vote: %s", f.Members[0].Name, why)
 	}
 	// One that runs, and Machines are asked after.
@@ -26,7 +26,7 @@ func TestWhereMachinesAreLeftoversNodesCountAndNobodyAsksForHooks(t *testing.T) 
 		t.Errorf("the budget keeps %d guards of 2 Machines and 3 voters, want 2", got)
 	}
 	for _, m := range f.Members {
-		if why := unfit(f, f, m); why == "" {
+		if why := new(judge).unfit(f, f, m, 0); why == "" {
 			t.Errorf("%s may vote", m.Name)
 		}
 	}

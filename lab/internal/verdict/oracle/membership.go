@@ -138,7 +138,7 @@ func (j *judge) joining() {
 				promotions++
 				after, read := readAfter(samples[i:], f.MembersAt)
 				sent, _ := j.sentAt(history.PromoteLearner, before.At)
-				if why := unfit(j.sampleAt(sent), after, m); read && why != "" {
+				if why := j.unfit(j.sampleAt(sent), after, m, f.MembersAt); read && why != "" {
 					unhooked = append(unhooked, faultAt(times(f.MembersAt), "%s at %s: %s", label(m), seconds(f.MembersAt), why))
 				}
 				if read && j.lacksGuard(before, m) && j.lacksGuard(after, m) {
@@ -176,8 +176,8 @@ func readAfter(samples []facts.Facts, at time.Duration) (after facts.Facts, read
 }
 
 // unfit says why a member should not have been promoted between two samples: what
-// spoke against it was so before and after.
-func unfit(before, after facts.Facts, m facts.Member) string {
+// spoke against it was so before and after. A hook can come and be stripped again in between.
+func (j *judge) unfit(before, after facts.Facts, m facts.Member, promoted time.Duration) string {
 	if before.ObjectsProblem != "" || after.ObjectsProblem != "" {
 		return ""
 	}
@@ -192,7 +192,7 @@ func unfit(before, after facts.Facts, m facts.Member) string {
 			switch {
 			case machine.Deleting:
 				return "Machine " + machine.Name + " is deleting"
-			case !machine.Hooked:
+			case !machine.Hooked && !j.hookWritten(machine.Name, before.ObjectsAt-sampleTime, promoted):
 				return "Machine " + machine.Name + " has no hook"
 			}
 			return ""
@@ -203,6 +203,13 @@ func unfit(before, after facts.Facts, m facts.Member) string {
 		return why
 	}
 	return ""
+}
+
+// hookWritten reports whether the operator patched a Machine between two times.
+func (j *judge) hookWritten(machine string, from, to time.Duration) bool {
+	return slices.ContainsFunc(j.Requests, func(r history.Request) bool {
+		return r.Operator() && r.Granted() && r.Verb == "patch" && r.Resource == "machines" && r.Name == machine && from <= r.At && r.At <= to
+	})
 }
 
 // withoutFalseVotes returns the samples with Raft's roles. A learner that is listed as a voter since the scenario has
