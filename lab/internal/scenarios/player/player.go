@@ -29,6 +29,8 @@ import (
 const (
 	// finallyDeadline is how long the end state may take to be reached.
 	finallyDeadline = time.Minute
+	// wholeDeadline has room for the minute in which a member stays weak after a fault (R21.6), and for its guard's probes.
+	wholeDeadline = 90 * time.Second
 	// aftermath is how long a run is watched after a step has failed: what went
 	// wrong may only show then.
 	aftermath = 5 * time.Second
@@ -251,7 +253,7 @@ func (p *Player) takeSteps(ctx context.Context) error {
 func (p *Player) awaitWhole(ctx context.Context) error {
 	var missing []string
 	began := p.writer.Now()
-	err := p.await(ctx, "the cluster is whole again", finallyDeadline, func(f facts.Facts) (bool, error) {
+	err := p.await(ctx, "the cluster is whole again", wholeDeadline, func(f facts.Facts) (bool, error) {
 		missing = f.Missing(!p.scenario.ByHand)
 		if !p.scenario.ByHand && f.Revision == 0 {
 			// A single node has no guard to wait for.
