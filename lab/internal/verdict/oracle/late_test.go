@@ -72,14 +72,27 @@ func TestAnAddThatWasHeldBackMayLeaveASecondLearner(t *testing.T) {
 }
 
 func TestTheLoadIsNotJudgedWhileTheScenarioKeepsAMajorityDown(t *testing.T) {
-	for want, down := range map[Result][]string{Holds: {"mb", "mc"}, NotProven: {"mb"}} {
+	down := func(host string) history.Interval {
+		return history.Interval{What: history.HostDown, Subject: host, From: 37 * second}
+	}
+	cut := func(host, peer string) history.Interval {
+		return history.Interval{What: history.LinkCut, Subject: host, Peer: peer, From: 37 * second}
+	}
+	for name, test := range map[string]struct {
+		faults []history.Interval
+		want   Result
+	}{
+		"two hosts":                     {[]history.Interval{down("mb"), down("mc")}, Holds},
+		"one host":                      {[]history.Interval{down("mb")}, NotProven},
+		"a host and the others' link":   {[]history.Interval{down("mb"), cut("md", "mc")}, Holds},
+		"a host and one of its links":   {[]history.Interval{down("mb"), cut("mb", "mc")}, NotProven},
+		"both links of the same member": {[]history.Interval{cut("mb", "mc"), cut("mb", "md")}, NotProven},
+	} {
 		w := play(append(stages(), stage{60 * second, "B C D", "b c d", 2}))
 		w.Operations = slices.DeleteFunc(w.Operations, func(o history.Operation) bool { return o.Call > 37*second })
-		for _, host := range down {
-			w.Intervals = append(w.Intervals, history.Interval{What: history.HostDown, Subject: host, From: 37 * second})
-		}
-		if got := Judge(w.Recording).Claim("the load was as strong as asked"); got.Result != want {
-			t.Errorf("with %s down: %s %s, want %s", down, got.Result, got, want)
+		w.Intervals = append(w.Intervals, test.faults...)
+		if got := Judge(w.Recording).Claim("the load was as strong as asked"); got.Result != test.want {
+			t.Errorf("%s: %s %s, want %s", name, got.Result, got, test.want)
 		}
 	}
 }

@@ -42,17 +42,25 @@ func (j *judge) readOnly(at time.Duration) bool {
 	return slices.ContainsFunc(j.outages, func(o outage) bool { return o.from <= at && at <= o.to })
 }
 
-// majorityDown reports whether the scenario keeps so many voters down that the others are no quorum.
+// majorityDown reports whether the scenario keeps so many voters down, or cut off from each other, that none reaches a quorum.
 func (j *judge) majorityDown(at time.Duration) bool {
 	listed := j.sampleAt(at)
 	voters, _ := listed.Voters()
-	left := voters
-	for _, m := range listed.Members {
-		if m.Voter && j.during(history.HostDown, m.Name, at, 0) {
-			left--
-		}
-	}
-	return left < voters && left < facts.Quorum(voters)
+	up := slices.DeleteFunc(slices.Clone(listed.Members), func(m facts.Member) bool {
+		return !m.Voter || j.during(history.HostDown, m.Name, at, 0)
+	})
+	return voters > 0 && !slices.ContainsFunc(up, func(leader facts.Member) bool {
+		reached := slices.DeleteFunc(slices.Clone(up), func(m facts.Member) bool { return j.linkCut(leader.Name, m.Name, at) })
+		return len(reached) >= facts.Quorum(voters)
+	})
+}
+
+// linkCut reports whether the scenario harms the link between two hosts at that time.
+func (j *judge) linkCut(a, b string, at time.Duration) bool {
+	return slices.ContainsFunc(j.Intervals, func(i history.Interval) bool {
+		between := i.Subject == a && i.Peer == b || i.Subject == b && i.Peer == a
+		return i.What == history.LinkCut && between && i.From <= at && (i.To == 0 || at <= i.To)
+	})
 }
 
 // longestAbsence is the longest time from a sample with an unhealthy voter to the next one in which it is healthy.
