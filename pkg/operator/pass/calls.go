@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/klog/v2"
@@ -15,6 +16,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/gate"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
@@ -98,10 +100,20 @@ func Permits(permit gate.Permit, purposes ...gate.Purpose) error {
 
 // sendRecorded writes the call into the record, checks the lease, and only then sends. So a deposed operator either sends
 // nothing, or its successor knows what may still arrive.
-func (c Calls) sendRecorded(ctx context.Context, p *Pass, kind facts.CallKind, m facts.MemberID, send func(context.Context) error) error {
+func (c Calls) sendRecorded(ctx context.Context, p *Pass, kind facts.CallKind, m facts.MemberID, send func(context.Context) error) (err error) {
 	key, value := observe.OpenCallEntry(facts.OpenCall{Kind: kind, ClusterID: p.Snapshot.ClusterID, Member: m})
+	if kind.Stops() {
+		// A repeat leaves the record as it is, so the controller that rules calls out would not notice it.
+		before, _ := c.Operator.unansweredAt.Swap(key, c.Operator.Clock.Now())
+		defer func() {
+			if errors.Is(err, etcdclient.ErrOutcomeUnknown) {
+				before = c.Operator.Clock.Now()
+			}
+			c.Operator.unansweredAt.Store(key, before)
+		}()
+	}
 	wasOpen := false
-	err := c.editCallRecord(ctx, func(data map[string]string) {
+	err = c.editCallRecord(ctx, func(data map[string]string) {
 		wasOpen = data[key] == value
 		data[key] = value
 	})
@@ -132,14 +144,21 @@ func (c Calls) checkStillDecided(p *Pass, kind facts.CallKind) error {
 	return Outdated("a newer pass has decided otherwise")
 }
 
-// Forget deletes the entries of the record that can no longer land, by their keys and values.
+// Forget deletes the entries of the record that can no longer land, by their keys and values. It keeps those whose
+// last attempt is too recent for that.
 func (c Calls) Forget(ctx context.Context, entries map[string]string) error {
 	return c.editCallRecord(ctx, func(data map[string]string) {
 		maps.DeleteFunc(data, func(key, value string) bool {
-			old, over := entries[key]
-			return over && old == value
+			old, isExpired := entries[key]
+			return isExpired && old == value && !c.Operator.wasJustAttempted(key)
 		})
 	})
+}
+
+func (o *Operator) wasJustAttempted(key string) bool {
+	stored, _ := o.unansweredAt.Load(key)
+	at, known := stored.(time.Time)
+	return known && o.Clock.Since(at) < timeouts.OpenCall
 }
 
 func (c Calls) editCallRecord(ctx context.Context, change func(map[string]string)) error {

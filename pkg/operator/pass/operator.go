@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -50,6 +51,9 @@ type Operator struct {
 	Clock         clock.PassiveClock
 
 	learnersLocked atomic.Bool
+	// unansweredAt has, by the key of a restart or defragmentation in the record of open calls, the time.Time at which its
+	// last attempt ended without an answer, or at which the current one began.
+	unansweredAt sync.Map
 }
 
 // LockLearners keeps an install apart from a promotion, and from the removal of a replaced voter (rule R10.2). One pass can
