@@ -34,15 +34,16 @@ func AskHostWith(files etcdclient.TLSFiles) AskHost {
 
 // askHosts begins to ask every Ready control-plane node that has an etcd pod, and returns a function that waits for the answers.
 // A host that does not answer is no fault of the pass: its member's probe reports that.
-func (o *Observer) askHosts(ctx context.Context) (wait func() map[facts.NodeName]observe.Host) {
+func (o *Observer) askHosts(ctx context.Context) (wait func([]etcdclient.Member) map[facts.NodeName]observe.Host) {
 	var (
 		all   sync.WaitGroup
 		mu    sync.Mutex
 		hosts map[facts.NodeName]observe.Host
 	)
+	nodes, known := o.cachedNodes()
 	if o.AskHost != nil {
 		hosts = map[facts.NodeName]observe.Host{}
-		for _, node := range o.cachedNodes() {
+		for _, node := range nodes {
 			if !node.Ready.Holds() || !node.Etcd.Present.Holds() || !node.PeerAddress.IsValid() {
 				continue
 			}
@@ -54,8 +55,14 @@ func (o *Observer) askHosts(ctx context.Context) (wait func() map[facts.NodeName
 			})
 		}
 	}
-	return func() map[facts.NodeName]observe.Host {
+	return func(members []etcdclient.Member) map[facts.NodeName]observe.Host {
 		all.Wait()
+		if o.AskHost != nil && len(hosts) == 0 && !known {
+			// The caches may recover within this pass, which would then take no answers for hosts that have nothing to report.
+			for _, m := range members {
+				hosts[facts.NodeName(m.Name)] = observe.Host{Error: "not asked, because Nodes, pods or the Network could not be read"}
+			}
+		}
 		return hosts
 	}
 }
@@ -71,10 +78,10 @@ func (o *Observer) askHost(ctx context.Context, node *facts.Node) observe.Host {
 	return observe.Host{Error: err.Error(), Refused: errors.Is(err, syscall.ECONNREFUSED)}
 }
 
-// cachedNodes leaves faults to the pass, which reads the same caches later.
-func (o *Observer) cachedNodes() []facts.Node {
+// cachedNodes leaves faults to the pass, which reads the same caches later. known is false if one cannot be read.
+func (o *Observer) cachedNodes() (nodes []facts.Node, known bool) {
 	l := &observation{Observer: o}
 	objects := observe.Objects{Nodes: l.joinNodes(), Pods: list(l, o.pods), Network: readOne(l, o.network)}
 	seen, _ := observe.Snapshot(observe.Pass{Objects: objects}, observe.ElapsedMemory())
-	return seen.Nodes
+	return seen.Nodes, seen.NodeList.Holds() && objects.Pods.Complete != facts.Unknown && objects.Network.Exists != facts.Unknown
 }

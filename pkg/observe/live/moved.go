@@ -12,7 +12,8 @@ import (
 // atNewAddresses returns the members whose Node no longer has the address in their client URL, each with a client URL at
 // the Node's address. etcd listens there too, and may serve on although the old address is gone (rule R5.5).
 func (o *Observer) atNewAddresses(members []etcdclient.Member) (moved []etcdclient.Member) {
-	for _, node := range o.cachedNodes() {
+	nodes, _ := o.cachedNodes()
+	for _, node := range nodes {
 		for _, m := range members {
 			serves, err := facts.PeerAddresses(m.Name, m.ClientURLs)
 			if m.Name == string(node.Name) && err == nil && node.PeerAddress.IsValid() && !facts.Share(serves, node.Addresses) {

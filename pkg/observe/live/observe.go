@@ -39,7 +39,7 @@ func (o *Observer) Observe(ctx context.Context) observe.Observation {
 		l.askAPIServerPods(ctx)
 	}
 	l.readEtcd(ctx)
-	l.Etcd.Hosts = hosts()
+	l.Etcd.Hosts = hosts(l.Etcd.Members)
 	l.readVotes(ctx)
 	l.readCaches()
 	l.readBeyondCaches(ctx)

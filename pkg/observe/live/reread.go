@@ -35,9 +35,10 @@ type liveList struct {
 	err      error
 }
 
-// Reread returns what a pass saw, with all objects read again from the API server: a watch can lag or hang without any
-// error (rule R10.2). It copies durations and etcd's answers from the pass; the member list is compared separately, right
-// before a change. What cannot be read is unknown, and among the Faults. It may be called while Observe runs.
+// Reread returns what a pass saw, with the objects read again from the API server: a watch can lag or hang without any
+// error (rule R10.2). Only etcd-members, and kinds that rarely change and were just confirmed, come from caches. It copies
+// durations and etcd's answers from the pass; the member list is compared separately, right before a change. What cannot
+// be read is unknown, and among the Faults. It may be called while Observe runs.
 func (o *Observer) Reread(ctx context.Context, etcd observe.Etcd, judged *facts.Snapshot) observe.Observation {
 	ctx, cancel := context.WithTimeout(ctx, rereadTimeout)
 	defer cancel()
@@ -66,6 +67,9 @@ func (o *Observer) listAllLive(ctx context.Context) map[anyCache]*liveList {
 		all.Go(func() { *now = c.reread(ctx) })
 	}
 	all.Wait()
+	// Without the earlier reports, a false voter that no host confirms would count as a voter again (rule R17.13).
+	reports, complete, _ := o.members.read()
+	readings[o.members] = &liveList{items: reports, complete: complete}
 	return readings
 }
 

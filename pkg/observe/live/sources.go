@@ -135,7 +135,7 @@ func (o *Observer) newCaches() caches {
 		})
 	c.clusterVersion.rarelyChanges, c.infrastructure.rarelyChanges, c.network.rarelyChanges, c.clusterOperator.rarelyChanges = true, true, true, true
 	c.kubeAPIServer.rarelyChanges, c.controlPlaneMachineSet.rarelyChanges, c.bootstrap.rarelyChanges, c.apiServerConfig.rarelyChanges = true, true, true, true
-	// No decision rests on what follows, so nobody reads it live.
+	// Nobody reads the rest live: etcd-members has the operator's own earlier reports, and no decision rests on the others.
 	c.decisionInputs = c.all
 	c.members = newCached(o, &c, "ConfigMap "+observe.MembersConfigMap, corev1.SchemeGroupVersion.WithResource("configmaps"),
 		byName(observe.MembersConfigMap), core.ConfigMaps(etcdNamespace), func(*corev1.ConfigMap) any { return nil })

@@ -70,7 +70,8 @@ func (l *observation) askVotes(ctx context.Context, votes map[facts.MemberID]fac
 	}
 	answers, asked := make(chan answer, len(l.Etcd.Hosts)), 0
 	supported = len(l.Etcd.Hosts) > 0
-	for _, node := range l.cachedNodes() {
+	nodes, _ := l.cachedNodes()
+	for _, node := range nodes {
 		host, reached := l.Etcd.Hosts[node.Name]
 		if reached && host == (observe.Host{}) {
 			supported = false

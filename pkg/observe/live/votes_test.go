@@ -13,6 +13,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 // R17.13: all hosts have master-0 and master-1 as voters, and differ about master-2.
@@ -101,6 +102,41 @@ func TestNoHostReadsItsWALForAConfirmedPromotion(t *testing.T) {
 		for _, m := range w.observe().Snapshot.Members {
 			if m.VoteUnconfirmed == (m.ID == id) {
 				t.Errorf("%s is promoted, and got %+v", id, m)
+			}
+		}
+	})
+}
+
+// R17.13, R18.1
+func TestHostsThatCouldNotBeFoundConfirmNothing(t *testing.T) {
+	for _, unreadable := range []string{"pods", "nodes", "networks"} {
+		inWorld(t, func(t *testing.T, w *world) {
+			w.observer.AskHost = func(context.Context, string) (facts.HostStatus, error) { return facts.NewHostStatus("", ""), nil }
+			w.observer.AskVotes = func(context.Context, string) (serve.Votes, error) { return serve.Votes{}, errors.New("too slow") }
+			w.fail(unreadable, 500)
+			w.start()
+			seen := w.observe()
+			w.fail(unreadable, 0)
+			again := w.observer.Reread(t.Context(), seen.Etcd, &seen.Snapshot)
+			w.wantNoFault(again)
+			if m := again.Snapshot.Members[0]; !m.VoteUnconfirmed || !m.Disk.Unreadable {
+				t.Errorf("without %s: got %+v", unreadable, m)
+			}
+		})
+	}
+}
+
+// R10.2, R17.13
+func TestAReportedFalseVoterIsStillOneRightBeforeItsRemoval(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.start()
+		id := w.observe().Snapshot.Members[0].ID
+		w.put(configMap("openshift-etcd", observe.MembersConfigMap, map[string]string{id.String(): `{"falseVoter":true}`}))
+		seen := w.observe()
+		again := w.observer.Reread(t.Context(), seen.Etcd, &seen.Snapshot)
+		for _, s := range []*facts.Snapshot{&seen.Snapshot, &again.Snapshot} {
+			if m := facts.NewView(s).Member(id); !m.FalseVoter {
+				t.Errorf("got %+v", *m.Member)
 			}
 		}
 	})
