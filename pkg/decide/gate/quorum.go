@@ -94,9 +94,9 @@ func OpenPromotion(v *facts.View, learner *facts.HostedMember) reason.Finding {
 	return reason.Finding{}
 }
 
-// mayReachOnlyFollowers reports whether a subject that does not serve may reach a healthy voter, although not the leader. Its
+// mayVoteAfterElection reports whether a subject that does not serve may reach a healthy voter, although not the leader. Its
 // vote is then needed as soon as that leader goes.
-func (q *question) mayReachOnlyFollowers() bool {
+func (q *question) mayVoteAfterElection() bool {
 	if q.subject.IsHealthy() || q.Linked(q.subject.ID, q.Leader).Holds() {
 		return false
 	}

@@ -25,14 +25,14 @@ func (q *question) checkRemoval() (refusal reason.Finding) {
 	return refusal
 }
 
-// checkHealthyQuorum judges the removal of a member whose vote nobody counts on (invariants I1, I5). Raft needs a healthy
-// quorum to commit the removal. If there is one, the smaller cluster has one too, whichever open call lands. Learners are
-// checked as well, since a member may be listed as a learner and still vote (etcd issue 19557).
+// checkHealthyQuorum judges the removal of a learner, an unhealthy voter or the bootstrap member (invariants I1, I5). Raft
+// needs a healthy quorum to commit the removal. If the subject is not part of it, the smaller cluster has one too, whichever
+// open call lands. Learners are checked as well, since a member may be listed as a learner and still vote (etcd issue 19557).
 func (q *question) checkHealthyQuorum() reason.Finding {
 	if !HasQuorum(q.View) {
 		return withCounts(q.aboutMember(reason.NoHealthyQuorum), q.HealthyVoters, facts.Quorum(q.Voters))
 	}
-	if !q.subject.Learner && q.mayReachOnlyFollowers() {
+	if !q.subject.Learner && q.mayVoteAfterElection() {
 		staying, _ := q.otherVoters(q.isUndisturbed)
 		if len(staying) < facts.Quorum(q.Voters-1) {
 			return withOther(q.aboutMember(reason.WaitingForPeerLink), q.subject.Label()+" and the leader")

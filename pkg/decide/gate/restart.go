@@ -11,16 +11,17 @@ import (
 // holdYieldsAfter is how long a voter must have been unhealthy before its repair overrides a hold (rule R20.3).
 const holdYieldsAfter = 3 * time.Minute
 
-// mayRestart judges an install or a new address (rules R8.2, R5.5). One that has begun is judged like one that has not.
+// mayRestart judges an install or a new address (rules R8.2, R5.5). One that has begun is judged again, until the kubelet
+// has replaced the pod.
 func (q *question) mayRestart() (bool, reason.Finding) {
 	if held := Held(q.View, q.purpose, q.node); held.Reason != "" {
 		return false, held
 	}
 	status := q.nodeStatus()
-	hosts, _ := q.VoterOn(q.node)
-	allowed, why := q.isRestartSafe(hosts, status)
+	hostsVoter, _ := q.VoterOn(q.node)
+	allowed, why := q.isRestartSafe(hostsVoter, status)
 	away := q.Member(q.Defragmenting)
-	if away != nil && !hosts.Fails() && status.Target == 0 && (allowed || why.Other == away.Label()) {
+	if away != nil && !hostsVoter.Fails() && status.Target == 0 && (allowed || why.Other == away.Label()) {
 		return false, reason.Finding{Reason: reason.WaitingForDefragmentation, Subject: "node " + string(q.node), Other: away.Label()}
 	}
 	return allowed, why
@@ -31,24 +32,24 @@ func (q *question) nodeStatus() *facts.NodeStatus {
 }
 
 // isRestartSafe allows one restart at a time, and only while the other voters keep quorum (invariants I11, I15).
-func (q *question) isRestartSafe(hosts facts.Fact, status *facts.NodeStatus) (bool, reason.Finding) {
+func (q *question) isRestartSafe(hostsVoter facts.Fact, status *facts.NodeStatus) (bool, reason.Finding) {
 	node := q.Node(q.node)
 	switch {
 	case q.Single() && (len(q.NodeStatuses) == 1 || q.NodeList.Holds()):
 		// A single voter has no peers to protect.
 		return true, q.aboutNode(reason.SingleReplicaRollout)
-	case status.Target != 0 && podOn(node).Revision == status.Target && !hosts.Fails() && !node.Lost():
+	case status.Target != 0 && podOn(node).Revision == status.Target && !hostsVoter.Fails() && !node.Lost():
 		// The kubelet has replaced the pod, so there is nothing left to take back.
 		return true, q.aboutNode(reason.InstallInFlight)
 	case !node.IsReady():
 		return false, q.aboutNode(reason.InstallWaitsForNode)
 	case q.Topology == facts.TopologyUnknown:
 		return false, q.aboutNode(reason.TopologyUnknown)
-	case hosts.Fails():
+	case hostsVoter.Fails():
 		_, learner := q.MemberOn(q.node)
 		refusal := OpenPromotion(q.View, learner)
 		return refusal.Reason == "", cmp.Or(refusal, q.aboutNode(reason.NodeHostsNoVoter))
-	case !hosts.Holds():
+	case !hostsVoter.Holds():
 		return false, q.aboutNode(reason.HostedVoterUnknown)
 	case status.Target == 0 && !status.ManifestHeldUntil.IsZero():
 		// An administrator may be about to move the data directory too (rule R13.4).
@@ -58,7 +59,7 @@ func (q *question) isRestartSafe(hosts facts.Fact, status *facts.NodeStatus) (bo
 	if busy := InstallBeside(q.View, q.node); busy != "" {
 		return false, withOther(q.aboutNode(reason.WaitingForOtherInstall), string(busy))
 	}
-	if q.subject.IsDown() && !q.mayReachOnlyFollowers() {
+	if q.subject.IsDown() && !q.mayVoteAfterElection() {
 		return true, q.aboutNode(reason.VoterIsDownAnyway)
 	}
 	if refusal := q.checkServingRestart(); refusal.Reason != "" {
@@ -155,7 +156,7 @@ func otherVoterNode(v *facts.View, name facts.NodeName, matches func(*facts.Node
 		if status.Node == name || first != "" && first < status.Node || node.Lost() || !matches(status, node) {
 			continue
 		}
-		if hosts, _ := v.VoterOn(status.Node); !hosts.Fails() {
+		if hostsVoter, _ := v.VoterOn(status.Node); !hostsVoter.Fails() {
 			first = status.Node
 		}
 	}
@@ -181,18 +182,18 @@ func Held(v *facts.View, purpose Purpose, name facts.NodeName) reason.Finding {
 
 // overridesHold reports whether a restart is not a voluntary disruption (rule R20.3).
 func overridesHold(v *facts.View, purpose Purpose, name facts.NodeName, hold *facts.Hold) bool {
-	hosts, voter := v.VoterOn(name)
+	hostsVoter, voter := v.VoterOn(name)
 	status, node := v.StatusOf(name), v.Node(name)
 	switch {
 	case status != nil && status.Target != 0:
 		// The manifest may have been replaced already, so the safest end of this install is to finish it.
 		return true
-	case hosts.Fails() || v.BootstrapComplete.Fails() || purpose == Install && v.RotationOverridesHold:
+	case hostsVoter.Fails() || v.BootstrapComplete.Fails() || purpose == Install && v.RotationOverridesHold:
 		return true
 	case purpose == NewAddress && v.Single():
 		// Without peers, nothing can show for how long the member has been out of reach.
 		return v.HealthyVoters == 0
-	case !hosts.Holds() || !node.IsReady() || voter.Health != facts.Unhealthy || voter.UnhealthyFor < holdYieldsAfter:
+	case !hostsVoter.Holds() || !node.IsReady() || voter.Health != facts.Unhealthy || voter.UnhealthyFor < holdYieldsAfter:
 		return false
 	case purpose == NewAddress:
 		return true

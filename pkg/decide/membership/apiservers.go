@@ -126,17 +126,18 @@ func (p *draft) rolloutBlockers(namespace string) (nodes []facts.NodeName) {
 		slices.Sort(nodes)
 		return nodes
 	}
-	podOn := func(node facts.NodeName, stuck bool) bool {
+	hasPod := func(node facts.NodeName, onlyStuck bool) bool {
 		return slices.ContainsFunc(p.APIServerPods, func(pod facts.APIServerPod) bool {
-			return pod.Namespace == namespace && pod.Node == node && (pod.Stuck || !stuck)
+			return pod.Namespace == namespace && pod.Node == node && (pod.Stuck || !onlyStuck)
 		})
 	}
 	for _, n := range p.SortedNodes {
 		if !n.Present.Holds() || !n.ControlPlane || n.Arbiter {
 			continue
 		}
-		unschedulable := podOn("", true) && !podOn(n.Name, false)
-		if n.Lost() || n.Cordoned || podOn(n.Name, true) || unschedulable {
+		// A pod that the scheduler cannot place is stuck without a node.
+		unschedulable := hasPod("", true) && !hasPod(n.Name, false)
+		if n.Lost() || n.Cordoned || hasPod(n.Name, true) || unschedulable {
 			nodes = append(nodes, n.Name)
 		}
 	}

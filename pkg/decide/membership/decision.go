@@ -39,8 +39,8 @@ type Decision struct {
 	Permit gate.Permit `json:"-"`
 	// Finding carries the rule, the Reason, and the message: why this is done, or what is waited for.
 	reason.Finding
-	// Refused are the alternatives that were considered and not taken, removals first, then promotions, then adds, each
-	// kind by name.
+	// Refused are the alternatives that were considered and not taken: updates of peer URLs, removals, promotions and
+	// adds, each kind by name.
 	Refused []Refusal
 	// Warnings are findings that a condition must report although they are not what the decision waits for.
 	Warnings []Warning

@@ -194,7 +194,7 @@ func (p *draft) checkDeadLongEnough(m *facts.HostedMember) reason.Finding {
 	switch {
 	case m.NodeGone(), m.Machine.Failed, m.Machine.Phase == "Failed", voting >= p.Desired.Replicas && masters >= need:
 		wait = deadUnneededTimeout
-	case p.replacementWaits(masters >= need):
+	case p.hasBlockedReplacement(masters >= need):
 		wait = deadReplacedTimeout
 	case m.NodePresent() && m.Node.Cordoned:
 		wait = deadCordonedTimeout
@@ -202,11 +202,11 @@ func (p *draft) checkDeadLongEnough(m *facts.HostedMember) reason.Finding {
 	return checkDuration(m, m.UnhealthyFor, wait, reason.WaitingToConfirmMemberIsDead)
 }
 
-// replacementWaits reports whether only an unhealthy voter keeps a node from joining, or a learner from getting a vote.
+// hasBlockedReplacement reports whether only an unhealthy voter keeps a node from joining, or a learner from getting a vote.
 // An arbiter counts only if enough masters remain.
-func (p *draft) replacementWaits(orArbiter bool) bool {
+func (p *draft) hasBlockedReplacement(countArbiters bool) bool {
 	for _, node := range p.SortedNodes {
-		if !node.ControlPlane || !node.Present.Holds() || p.hasMemberAddress(node) || node.Arbiter && !orArbiter {
+		if !node.ControlPlane || !node.Present.Holds() || p.hasMemberAddress(node) || node.Arbiter && !countArbiters {
 			continue
 		}
 		if machine, ambiguous := p.MachineOfNode(node); p.checkAdd(node, machine, ambiguous).Reason == reason.VoterNotHealthy {
@@ -214,7 +214,7 @@ func (p *draft) replacementWaits(orArbiter bool) bool {
 		}
 	}
 	return slices.ContainsFunc(p.SortedMembers, func(m *facts.HostedMember) bool {
-		return m.Learner && m.IsHealthy() && m.Machine != nil && !m.Machine.Deleting && (orArbiter || !gate.IsArbiter(p.View, m))
+		return m.Learner && m.IsHealthy() && m.Machine != nil && !m.Machine.Deleting && (countArbiters || !gate.IsArbiter(p.View, m))
 	})
 }
 

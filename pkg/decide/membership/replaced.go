@@ -10,9 +10,9 @@ import (
 )
 
 // considerReplaced judges a healthy voter whose Machine is deleting (rules R6.2 and R6.3). It is removed once the
-// remaining voters are as many as desired, all healthy, and known to the API servers. Nothing else may delay it (L1). The
-// etcd-endpoints ConfigMap is checked last, because the voter is dropped from it only when all other checks pass (rule
-// R13.9).
+// remaining voters are as many as desired, all healthy, and known to the API servers. The gate also waits for installs,
+// defragmentations and open calls. The etcd-endpoints ConfigMap is checked last, because the voter is dropped from it only
+// when the checks before it pass (rule R13.9).
 func (p *draft) considerReplaced(m *facts.HostedMember) {
 	permit, refusal := gate.Ask(p.View, gate.Removal, m)
 	refusal = cmp.Or(p.checkRemovalsAllowed(m), p.checkNoStrayAlarm(m), refusal)
@@ -27,9 +27,9 @@ func (p *draft) considerReplaced(m *facts.HostedMember) {
 // planEndpoints decides whether ConfigMap etcd-endpoints drops voter m before m is removed. Each change of it restarts the API
 // servers. If m can be removed now, it is dropped; of several such voters, the first to be removed (rule R6.6). If m will be
 // removed soon, the ConfigMap stays as it is, as long as it names enough voters for rule R6.2 without m.
-func (p *draft) planEndpoints(m *facts.HostedMember, now bool) {
+func (p *draft) planEndpoints(m *facts.HostedMember, readyToRemove bool) {
 	switch {
-	case now && (p.nextToRemove == nil || p.orderOf(m).compare(p.orderOf(p.nextToRemove)) < 0):
+	case readyToRemove && (p.nextToRemove == nil || p.orderOf(m).compare(p.orderOf(p.nextToRemove)) < 0):
 		p.nextToRemove, p.endpointsPlan = m, Endpoints{Without: m.ID}
 	case p.nextToRemove == nil && p.endpointsLackOne() && p.remainingVotersIn(p.Endpoints, m) >= p.endpointsNeeded():
 		p.endpointsPlan.Stay = true

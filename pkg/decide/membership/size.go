@@ -27,7 +27,7 @@ func (p *draft) checkThirdCanFollow(m *facts.HostedMember) reason.Finding {
 	}) {
 		return aboutMember(m, reason.WaitingForThirdMember)
 	}
-	// So far the only voter could be drained or restarted at any time. With the second vote, that would hold up the third.
+	// Two voters lose quorum if either stops, so the first must be guarded and not restarting before the second votes.
 	first := p.SortedMembers[slices.IndexFunc(p.SortedMembers, func(m *facts.HostedMember) bool { return !m.Learner })]
 	switch {
 	case !first.NodePresent():

@@ -15,11 +15,11 @@ import (
 // waits only in a member that is paused, or in a connection that TCP retries, at most 2 minutes apart.
 const openCallExpiry = timeouts.OpenCall
 
-// healthySince has, for each key of the record of open calls, since when every pass has found it beside healthy voters.
-type healthySince struct{ since.Tracker[string] }
+// openCallTimers has, for each key of the record of open calls, since when every pass has found it beside healthy voters.
+type openCallTimers struct{ since.Tracker[string] }
 
 // expiredCalls returns the entries of the record that can no longer land.
-func (q *healthySince) expiredCalls(p *pass.Pass, record map[string]string) map[string]string {
+func (q *openCallTimers) expiredCalls(p *pass.Pass, record map[string]string) map[string]string {
 	view := facts.NewView(&p.Snapshot)
 	defer q.Sweep()
 	expired := map[string]string{}
@@ -47,10 +47,10 @@ func (q *healthySince) expiredCalls(p *pass.Pass, record map[string]string) map[
 func (c *controller) forgetExpiredCalls(ctx context.Context, p *pass.Pass, r *pass.Result) {
 	record := p.Objects.OpenCalls
 	if record == nil || !record.Exists.Holds() || p.Snapshot.ObservedAt.Before(c.changedAt) {
-		c.healthySince.Reset()
+		c.openCallTimers.Reset()
 		return
 	}
-	if expired := c.healthySince.expiredCalls(p, record.Value.Data); len(expired) > 0 {
+	if expired := c.openCallTimers.expiredCalls(p, record.Value.Data); len(expired) > 0 {
 		r.Fail(c.calls.Forget(ctx, expired))
 	}
 }

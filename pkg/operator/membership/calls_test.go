@@ -196,7 +196,7 @@ func TestADefragmentationIsRuledOutWhileAnotherVoterIsDown(t *testing.T) {
 		key, value := observe.OpenCallEntry(facts.OpenCall{Kind: kind, ClusterID: p.Snapshot.ClusterID, Member: factstest.A.ID()})
 		record[key] = value
 	}
-	since := healthySince{}
+	since := openCallTimers{}
 	since.expiredCalls(p, record)
 	p.Snapshot.ObservedAt = p.Snapshot.ObservedAt.Add(openCallExpiry)
 	if got := slices.Collect(maps.Keys(since.expiredCalls(p, record))); !slices.Equal(got, []string{"defragmentation.a"}) {

@@ -38,7 +38,7 @@ type controller struct {
 	*pass.Operator
 	calls          pass.Calls
 	unknownOutcome unknownOutcome
-	healthySince   healthySince
+	openCallTimers openCallTimers
 	// failedLeaderMoveFrom is the last member that failed to transfer leadership before its removal, and failedAt when.
 	failedLeaderMoveFrom facts.MemberID
 	failedAt             time.Time
@@ -120,14 +120,14 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass, r *pass.Result)
 		}
 		defer unlock()
 	}
-	now, err := c.Confirm(ctx, p)
-	if err == nil && !isSameChange(d, &now.Membership) {
-		err = now.WhyNotConfirmed()
+	confirmed, err := c.Confirm(ctx, p)
+	if err == nil && !isSameChange(d, &confirmed.Membership) {
+		err = confirmed.WhyNotConfirmed()
 	}
 	if err != nil {
 		return postpone(d, err, r)
 	}
-	return c.handleAnswer(ctx, p, c.sendChange(ctx, p, change, &now.Membership), r)
+	return c.handleAnswer(ctx, p, c.sendChange(ctx, p, change, &confirmed.Membership), r)
 }
 
 // deathConfirmedAt returns when the wait of rule R6.1 ends for a member; the zero time if none waits.
@@ -186,9 +186,9 @@ func (c *controller) moveLeader(ctx context.Context, p *pass.Pass, change etcdcl
 		// Each attempt blocks writes for up to an election timeout.
 		return wait
 	}
-	now, err := c.Confirm(ctx, p)
-	if err == nil && (now.Membership.Member != d.Member || now.Membership.MoveLeaderTo != d.MoveLeaderTo) {
-		err = now.WhyNotConfirmed()
+	confirmed, err := c.Confirm(ctx, p)
+	if err == nil && (confirmed.Membership.Member != d.Member || confirmed.Membership.MoveLeaderTo != d.MoveLeaderTo) {
+		err = confirmed.WhyNotConfirmed()
 	}
 	if err != nil {
 		return postpone(d, err, r)
@@ -248,7 +248,7 @@ func (c *controller) handleAnswer(ctx context.Context, p *pass.Pass, err error, 
 		log.Error(err, "the outcome of the membership change is not known")
 		c.changedAt, r.Again = c.Clock.Now(), true
 		c.unknownOutcome.begin(c.changedAt)
-		c.healthySince.Reset()
+		c.openCallTimers.Reset()
 		c.recordEvent(p, d.Machine, eventOf[d.Action], d.Message()+"; the outcome is not known")
 		return waitFor(d, reason.ChangeOutcomeUnknown)
 	case errors.Is(err, etcdclient.ErrAlreadyExists):

@@ -27,7 +27,7 @@ const callsManager = "etcd-open-calls"
 var ErrLeaseNotFresh = errors.New("the leader lease is not confirmed")
 
 // Calls is the operator's only way to change who votes, or to stop a voter through etcd's API. It takes a voter away only
-// with the gate's Permit (rule R21.1), and records each call before it sends it (rule R10.6).
+// with the gate's Permit (rule R21.1), and records a promotion, removal or defragmentation before it sends it (rule R10.6).
 type Calls struct {
 	Operator *Operator
 	Etcd     *etcdclient.Client
@@ -35,7 +35,7 @@ type Calls struct {
 	Lease func(context.Context) error
 }
 
-// Send makes one call that changes something, within 5 s and only with a fresh lease (rule R10.2).
+// Send makes one call that changes something, within 5 s and only with a fresh lease (rule R10.2). It records nothing.
 func (c Calls) Send(ctx context.Context, call func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, etcdclient.WriteTimeout)
 	defer cancel()
@@ -128,8 +128,8 @@ func (c Calls) sendRecorded(ctx context.Context, p *Pass, kind facts.CallKind, m
 	if wasOpen || errors.Is(err, etcdclient.ErrOutcomeUnknown) || err == nil && !kind.Stops() {
 		return err
 	}
-	if left := c.editCallRecord(ctx, func(data map[string]string) { delete(data, key) }); left != nil {
-		klog.FromContext(ctx).Error(left, "a call that was answered stays recorded until it is ruled out", "call", key)
+	if cleanupErr := c.editCallRecord(ctx, func(data map[string]string) { delete(data, key) }); cleanupErr != nil {
+		klog.FromContext(ctx).Error(cleanupErr, "a call that was answered stays recorded until it is ruled out", "call", key)
 	}
 	return err
 }

@@ -50,7 +50,7 @@ type Operator struct {
 	MachineEvents record.EventRecorder
 	Clock         clock.PassiveClock
 
-	learnersLocked atomic.Bool
+	voterChangeLocked atomic.Bool
 	// unansweredAt has, by the key of a restart or defragmentation in the record of open calls, the time.Time at which its
 	// last attempt ended without an answer, or at which the current one began.
 	unansweredAt sync.Map
@@ -60,10 +60,10 @@ type Operator struct {
 // allow both, but the gate has judged each without the other. So each holds the lock from its Confirm to its write, and the
 // later one sees the earlier. It does not wait: the error is Outdated while the other has the lock.
 func (o *Operator) LockLearners() (unlock func(), err error) {
-	if !o.learnersLocked.CompareAndSwap(false, true) {
+	if !o.voterChangeLocked.CompareAndSwap(false, true) {
 		return nil, Outdated("the voters are being changed, or an install is being started")
 	}
-	return func() { o.learnersLocked.Store(false) }, nil
+	return func() { o.voterChangeLocked.Store(false) }, nil
 }
 
 // ErrUnmanaged says that spec.managementState lets the operator write nothing (rule R9.5). A controller that meets it says
@@ -116,7 +116,7 @@ func (o *Operator) MayWrite(ctx context.Context) error {
 	return nil
 }
 
-// Confirm decides again right before a write (rule R10.2). It reads live every input of pkg/decide, and returns its
+// Confirm decides again right before a write (rule R10.2). It reads the objects live, and returns the new
 // decisions. The writer does only what both passes say. What could not be read is unknown, and among the Faults.
 //
 // Nothing may be written on an error: Outdated when the pass is too old or etcd's members are not those that were judged
