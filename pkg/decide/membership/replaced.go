@@ -10,7 +10,7 @@ import (
 )
 
 // considerReplaced judges a healthy voter whose Machine is deleting (rules R6.2 and R6.3). It is removed once the
-// remaining voters are as many as desired, all healthy, and known to the API servers. The gate also waits for installs,
+// remaining voters are as many as desired, all healthy, and known to the API servers (L1). The gate also waits for installs,
 // defragmentations and open calls. The etcd-endpoints ConfigMap is checked last, because the voter is dropped from it only
 // when the checks before it pass (rule R13.9).
 func (p *draft) considerReplaced(m *facts.HostedMember) {

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -104,12 +105,12 @@ func (c Calls) sendRecorded(ctx context.Context, p *Pass, kind facts.CallKind, m
 	key, value := observe.OpenCallEntry(facts.OpenCall{Kind: kind, ClusterID: p.Snapshot.ClusterID, Member: m})
 	if kind.Stops() {
 		// A repeat leaves the record as it is, so the controller that rules calls out would not notice it.
-		before, _ := c.Operator.unansweredAt.Swap(key, c.Operator.Clock.Now())
+		before, _ := c.Operator.lastAttempts().Swap(key, c.Operator.Clock.Now())
 		defer func() {
 			if errors.Is(err, etcdclient.ErrOutcomeUnknown) {
 				before = c.Operator.Clock.Now()
 			}
-			c.Operator.unansweredAt.Store(key, before)
+			c.Operator.lastAttempts().Store(key, before)
 		}()
 	}
 	wasOpen := false
@@ -155,8 +156,15 @@ func (c Calls) Forget(ctx context.Context, entries map[string]string) error {
 	})
 }
 
+// lastAttempts has, by the key of a restart or defragmentation in the record, the time.Time at which its last attempt
+// ended without an answer, or at which the current one began.
+func (o *Operator) lastAttempts() *sync.Map {
+	o.attempts.CompareAndSwap(nil, new(sync.Map))
+	return o.attempts.Load()
+}
+
 func (o *Operator) wasJustAttempted(key string) bool {
-	stored, _ := o.unansweredAt.Load(key)
+	stored, _ := o.lastAttempts().Load(key)
 	at, known := stored.(time.Time)
 	return known && o.Clock.Since(at) < timeouts.OpenCall
 }

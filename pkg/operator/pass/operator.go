@@ -51,9 +51,8 @@ type Operator struct {
 	Clock         clock.PassiveClock
 
 	voterChangeLocked atomic.Bool
-	// unansweredAt has, by the key of a restart or defragmentation in the record of open calls, the time.Time at which its
-	// last attempt ended without an answer, or at which the current one began.
-	unansweredAt sync.Map
+	// attempts is behind a pointer, so that an Operator stays comparable. Use lastAttempts.
+	attempts atomic.Pointer[sync.Map]
 }
 
 // LockLearners keeps an install apart from a promotion, and from the removal of a replaced voter (rule R10.2). One pass can
