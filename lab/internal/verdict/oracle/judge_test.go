@@ -621,6 +621,19 @@ func TestALearnerThatWasSeenToEndIsNoRestartedVoter(t *testing.T) {
 	}
 }
 
+func TestNoConditionIsExpectedWhileTheScenarioHasTakenQuorumAway(t *testing.T) {
+	for down, want := range map[string]Result{"mb": Broken, "mb mc": Holds} {
+		w := play(stages())
+		w.change(8*second, 21*second, func(f *facts.Facts) { f.EtcdConditions = nil })
+		for _, host := range strings.Fields(down) {
+			w.Intervals = append(w.Intervals, history.Interval{From: 9 * second, To: 21 * second, What: history.HostDown, Subject: host})
+		}
+		if got := Judge(w.Recording).Claim("a condition names every deleting Machine, with a Reason"); got.Result != want {
+			t.Errorf("%s down: %+v", down, got)
+		}
+	}
+}
+
 // timeInEvidence finds the times in an evidence.
 var timeInEvidence = regexp.MustCompile(`\b(?:at|from|of|and) (-?\d+\.\d+) s\b`)
 
