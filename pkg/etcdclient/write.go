@@ -85,7 +85,7 @@ func (c *Client) Defragment(ctx context.Context, change Change) error {
 	return c.change(ctx, "defragment member "+change.Through.String(), change, 0, func(short context.Context, conn Conn) error {
 		switch activity, err := conn.Activity(short); {
 		case err != nil:
-			return fmt.Errorf("check whether its database is being copied: %w", err)
+			return unsent{fmt.Errorf("check whether its database is being copied: %w", err)}
 		case activity.Reading:
 			return ErrDatabaseBeingRead
 		}

@@ -108,25 +108,18 @@ func (k *keeper) takeStep(ctx context.Context) (full bool, err error) {
 		k.logged = ""
 		return false, nil
 	}
-	probes, err := k.client.Probe(ctx, list)
-	if err != nil {
-		return true, err
-	}
-	var voters []defrag.Database
-	var own *etcdclient.Probe
-	for i, p := range probes {
-		if p.ID == list.AnsweredBy {
-			own = &probes[i]
-		}
-		if !p.Learner {
-			voters = append(voters, databaseOf(&p))
-		}
-	}
+	own, voters, err := k.probe(ctx, list)
 	if own == nil {
-		return false, nil
+		return err != nil, err
 	}
 	if err := k.compact(ctx, own); err != nil {
 		return true, err
+	}
+	if databaseOf(own).NeedsCompaction() {
+		// A compaction can take minutes, in which another voter may have failed or begun to defragment.
+		if own, voters, err = k.probe(ctx, list); own == nil {
+			return true, err
+		}
 	}
 	step := defrag.StepOfHost(list.AnsweredBy, voters)
 	var details []any
@@ -149,6 +142,23 @@ func (k *keeper) takeStep(ctx context.Context) (full bool, err error) {
 		}
 	}
 	return true, err
+}
+
+// probe returns what this host's member says, and the databases of all voters. own is nil after an error, and if that member is not listed.
+func (k *keeper) probe(ctx context.Context, list etcdclient.MemberList) (own *etcdclient.Probe, voters []defrag.Database, err error) {
+	probes, err := k.client.Probe(ctx, list)
+	if err != nil {
+		return nil, nil, err
+	}
+	for i, p := range probes {
+		if p.ID == list.AnsweredBy {
+			own = &probes[i]
+		}
+		if !p.Learner {
+			voters = append(voters, databaseOf(&p))
+		}
+	}
+	return own, voters, nil
 }
 
 // compact compacts the history when that is due. API servers cannot do it now: they write to etcd before they compact.
@@ -206,7 +216,7 @@ func (k *keeper) defragment(ctx context.Context, list *etcdclient.MemberList, le
 	ctx, cancel := context.WithTimeout(ctx, max(defragTimeout, etcdclient.DatabaseTimeout(status.DatabaseBytes)))
 	defer cancel()
 	err := k.client.Defragment(ctx, change)
-	if err == nil || errors.Is(err, etcdclient.ErrDatabaseBeingRead) || errors.Is(err, etcdclient.ErrSetChanged) {
+	if !errors.Is(err, etcdclient.ErrOutcomeUnknown) && !errors.Is(err, etcdclient.ErrRefused) {
 		return err
 	}
 	k.retryAt = time.Now().Add(rest)
