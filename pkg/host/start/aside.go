@@ -2,6 +2,7 @@ package start
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/openshift/cluster-etcd-operator/internal/database"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/wal"
 )
@@ -81,7 +83,7 @@ func Superseded(older Archive, s Situation) bool {
 }
 
 // setAside renames the data in a data directory, and then deletes the archives that it supersedes.
-func setAside(directory string, s Situation, now time.Time, log io.Writer) error {
+func setAside(ctx context.Context, directory string, s Situation, now time.Time, log io.Writer) error {
 	older := Archives(directory)
 	var kept string
 	// A clock that jumps back may give a name twice.
@@ -92,8 +94,19 @@ func setAside(directory string, s Situation, now time.Time, log io.Writer) error
 		return fmt.Errorf("set data aside: %w", err)
 	}
 	fmt.Fprintf(log, "the WAL and the database of the former member are in %s\n", kept)
+	older = slices.DeleteFunc(older, func(a Archive) bool { return !Superseded(a, s) })
+	if len(older) == 0 {
+		return nil
+	}
+	// s tells only of the WAL. Another process may have found the database damaged, and a learner's may be empty.
+	applied, err := checkedIndex(ctx, ReadArchive(kept))
+	if err != nil {
+		fmt.Fprintf(log, "older archives are kept, because this one is not known to be intact: %v\n", err)
+		return nil
+	}
 	for _, archive := range older {
-		if !Superseded(archive, s) {
+		// One whose database cannot be read has index 0.
+		if before, _ := database.AppliedIndex(ctx, archive.database()); before > applied || ctx.Err() != nil {
 			continue
 		}
 		if err := os.RemoveAll(archive.Directory); err != nil {
@@ -103,19 +116,29 @@ func setAside(directory string, s Situation, now time.Time, log io.Writer) error
 	return nil
 }
 
+func (a Archive) database() string { return filepath.Join(a.Member, "snap", "db") }
+
+// checkedIndex returns the last entry that an archive's database has, if all of that database can be read.
+func checkedIndex(ctx context.Context, a Archive) (uint64, error) {
+	if _, err := database.Check(ctx, a.database()); err != nil {
+		return 0, err
+	}
+	return database.AppliedIndex(ctx, a.database())
+}
+
 // emptyDatabase is more than a database takes on the disk as long as it has no data.
 const emptyDatabase = 256 << 10
 
 // clearForJoin takes away a database without a log, which etcd would take for its own. A first start that was broken off leaves an
 // empty one: etcd gets data only once it has a log. Any other may be the only copy, and is set aside (invariant I14).
-func clearForJoin(directory string, now time.Time, log io.Writer) error {
+func clearForJoin(ctx context.Context, directory string, now time.Time, log io.Writer) error {
 	rest := filepath.Join(directory, memberFolder)
 	size, err := SizeOf(filepath.Join(rest, "snap"))
 	if err != nil {
 		return err
 	}
 	if size > emptyDatabase {
-		return setAside(directory, Situation{}, now, log)
+		return setAside(ctx, directory, Situation{}, now, log)
 	}
 	if err := os.RemoveAll(rest); err != nil {
 		return fmt.Errorf("clean up after an interrupted first start: %w", err)

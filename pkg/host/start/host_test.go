@@ -182,12 +182,12 @@ func TestADatabaseWithoutALogIsKeptUnlessItIsEmpty(t *testing.T) {
 		now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 		if test.setAside != "" {
 			leave(test.setAside)
-			if err := setAside(directory, Situation{}, now, t.Output()); err != nil {
+			if err := setAside(t.Context(), directory, Situation{}, now, t.Output()); err != nil {
 				t.Fatal(err)
 			}
 		}
 		leave(test.there)
-		if err := clearForJoin(directory, now.Add(time.Hour), t.Output()); err != nil {
+		if err := clearForJoin(t.Context(), directory, now.Add(time.Hour), t.Output()); err != nil {
 			t.Fatal(err)
 		}
 		kept := ""

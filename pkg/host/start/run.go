@@ -114,7 +114,7 @@ func (c Config) run(ctx context.Context) error {
 			}
 			rest(ctx)
 		case SetAside:
-			if err := setAside(c.DataDirectory, s, c.Now(), c.Log); err != nil {
+			if err := setAside(ctx, c.DataDirectory, s, c.Now(), c.Log); err != nil {
 				return err
 			}
 		case StartOnData, Join:
@@ -234,7 +234,7 @@ func (c Config) start(ctx context.Context, client *etcdclient.Client, s Situatio
 		return fmt.Errorf("create the data directory: %w", err)
 	}
 	if d.Step == Join {
-		if err := clearForJoin(c.DataDirectory, c.Now(), c.Log); err != nil {
+		if err := clearForJoin(ctx, c.DataDirectory, c.Now(), c.Log); err != nil {
 			return err
 		}
 		// A marker for an earlier cluster would tell the next restore that etcd cannot start here.
