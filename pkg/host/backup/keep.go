@@ -138,7 +138,7 @@ func (c Config) backUpIfDue(ctx context.Context, from source, folder string) err
 	s.Now, s.Disk.Free = c.Now(), s.Disk.Free-made.bytes()
 	s.Backups = append(s.Backups, list([]Backup{made}, "")...)
 	gone, tight := s.Prune(made.Manifest.Name)
-	err = drop(folder, gone)
+	err = c.drop(folder, gone)
 	var history Outcome
 	if short := cmp.Or(tight, decide.History(s, made.bytes())); short.Reason != "" {
 		history = say(short, nil)
@@ -171,8 +171,12 @@ func fillsUp(earlier []Backup, made Backup, room int64) Outcome {
 	return Outcome{}
 }
 
-// drop deletes backups, each of which is gone as a whole before its first file is.
-func drop(folder string, names []string) error {
+// drop deletes backups, each of which is gone as a whole before its first file is. It deletes none during a restore,
+// which may be reading any of them.
+func (c Config) drop(folder string, names []string) error {
+	if c.isRestoring(folder) {
+		return nil
+	}
 	for _, name := range names {
 		rest := filepath.Join(folder, unfinished+name)
 		if err := errors.Join(os.Rename(filepath.Join(folder, name), rest), os.RemoveAll(rest)); err != nil {
@@ -209,7 +213,7 @@ func (c Config) takeForSchedule(ctx context.Context, from source, folder string,
 	if err != nil {
 		return made, err
 	}
-	return made, drop(folder, decide.Retain(s.Backups, made.Manifest.Name, most, decide.BytesForSchedule(s, c.isOfHost(folder), bytes)))
+	return made, c.drop(folder, decide.Retain(s.Backups, made.Manifest.Name, most, decide.BytesForSchedule(s, c.isOfHost(folder), bytes)))
 }
 
 // ours returns the backups that the host has made by itself, from old to new. Whatever else is in the folder is somebody

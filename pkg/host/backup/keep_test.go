@@ -125,6 +125,37 @@ func TestABackupForAScheduleMakesRoomOnlyIfItIsGood(t *testing.T) {
 	}
 }
 
+// R16.2: it may be reading any of them.
+func TestNoBackupIsDeletedDuringARestore(t *testing.T) {
+	for name, backUp := range map[string]func(*host) error{
+		"hourly": func(h *host) error { return h.backUpIfDue(t.Context(), h.from, h.folder) },
+		"scheduled": func(h *host) error {
+			_, err := h.takeForSchedule(t.Context(), h.from, h.folder, 1, 0)
+			return err
+		},
+	} {
+		h := newHost(t)
+		h.DataDirectory = t.TempDir()
+		afterWeeks := func() int {
+			h.now = h.now.Add(15 * 24 * time.Hour)
+			if err := backUp(h); err != nil {
+				t.Fatal(err)
+			}
+			return h.count(t)
+		}
+		afterWeeks()
+		restoring, err := files.Lock(h.DataDirectory)
+		if err != nil {
+			t.Fatal(err)
+		}
+		during := afterWeeks()
+		restoring.Close()
+		if after := afterWeeks(); during != 2 || after > during {
+			t.Errorf("%s: %d backups during a restore, and %d after it", name, during, after)
+		}
+	}
+}
+
 // R16.5: a Backup without a volume keeps fifteen, whatever they take.
 func TestAScheduleLeavesRoomOnTheDiskOfTheHost(t *testing.T) {
 	h := newHost(t)
