@@ -209,6 +209,7 @@ func TestForceRestoresWithoutADamagedArchiveAndNeverADamagedSnapshot(t *testing.
 		{fileSet{snapshotFile: snapshot, archiveFile: nil}, false, "--force restores it"},
 		{fileSet{snapshotFile: snapshot, archiveFile: nil}, true, "It is intact"},
 		{fileSet{snapshotFile: snapshot, archiveFile: nil, manifestFile: manifest}, true, "but the manifest says"},
+		{fileSet{snapshotFile: snapshot, archiveFile: nil, manifestFile: manifest}, true, "move " + manifestFile + " away"},
 		{fileSet{snapshotFile: snapshot[:len(snapshot)-sha256.Size]}, true, "no hash at its end"},
 	} {
 		directory := t.TempDir()

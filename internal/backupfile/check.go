@@ -54,7 +54,10 @@ func (b *Backup) Check(ctx context.Context, visit keyspace.Visitor) (keyspace.Co
 		err = fmt.Errorf("it has %d keys at revision %d, but its manifest says %d at %d", s.Keys, s.Revision, m.Keys, m.Revision)
 	}
 	if err == nil {
-		err = b.checkOtherFiles()
+		// Only the manifest tells a restore that the data is in doubt.
+		if err = b.checkOtherFiles(); err != nil && b.Manifest.Doubt == "" {
+			err = fmt.Errorf("%w (the snapshot is intact: to restore it without that file, move %s away)", err, ManifestFile(b.name))
+		}
 	}
 	if err != nil {
 		return keyspace.Contents{}, b.refusal(err)

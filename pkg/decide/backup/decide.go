@@ -149,14 +149,15 @@ func Late(now time.Time, node string, newest time.Time) reason.Finding {
 // Doubt returns why the data of a member may not be those of the cluster; the zero Finding if they are.
 func Doubt(m Member) reason.Finding {
 	switch {
+	case m.Outvoted:
+		// It comes first, because a restore refuses only this one (rule R17.6).
+		return reason.Finding{Reason: reason.BackupOfOutvotedMember}
 	case !m.Runs.Holds():
 		return reason.Finding{Reason: reason.BackupOfStoppedMember}
 	case !m.Current.Holds():
 		return reason.Finding{Reason: reason.BackupOfLateMember}
 	case !m.Corrupt.Fails():
 		return reason.Finding{Reason: reason.BackupOfCorruptMember}
-	case m.Outvoted:
-		return reason.Finding{Reason: reason.BackupOfOutvotedMember}
 	}
 	return reason.Finding{}
 }

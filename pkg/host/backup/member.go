@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/url"
 	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
@@ -27,7 +28,9 @@ type source struct {
 	decide.Member
 	// silence is why it does not answer.
 	silence error
-	header  etcdclient.Header
+	// waitsForQuorum: it runs all the same.
+	waitsForQuorum bool
+	header         etcdclient.Header
 	// database is the size of its database in bytes, and room how many more it may use.
 	database, room int64
 	// empty: nothing has been written to it yet.
@@ -49,7 +52,7 @@ type source struct {
 
 // compared adds what the other voters say about the member's data. That costs them time, so it is done only for a backup.
 func (s source) compared(ctx context.Context) source {
-	s.Outvoted = s.differs != nil && s.differs(ctx)
+	s.Outvoted = s.Outvoted || s.differs != nil && s.differs(ctx)
 	return s
 }
 
@@ -173,13 +176,19 @@ func (c Config) fromFiles(ctx context.Context, silence error) (source, error) {
 		return source{}, errors.Join(silence, err)
 	}
 	defer file.Close()
-	if isOpen(file) && (isRefused(silence) || !c.awaitsQuorum(ctx)) {
+	info, err := file.Stat()
+	if err != nil {
+		return source{}, err
+	}
+	runs := isOpen(file)
+	if runs && (isRefused(silence) || !c.awaitsQuorum(ctx)) {
 		return source{}, fmt.Errorf("%w: %w", errSilent, silence)
 	}
 	return source{
-		silence: silence,
-		header:  etcdclient.Header{ClusterID: data.Cluster, Member: data.Member},
-		copy:    func(_ context.Context, to io.Writer) error { return copyDatabase(path, to) },
+		Member:  decide.Member{Outvoted: start.Outvoted(filepath.Join(c.DataDirectory, "member"))},
+		silence: silence, waitsForQuorum: runs, database: info.Size(),
+		header: etcdclient.Header{ClusterID: data.Cluster, Member: data.Member},
+		copy:   func(_ context.Context, to io.Writer) error { return copyDatabase(path, to) },
 	}, nil
 }
 

@@ -31,7 +31,7 @@ func (c Config) giveWay(from source, folder, proved string, surplus func(decide.
 		return nil
 	}
 	c.logger().Warn("deleting old backups to keep a fifth of the disk free", "backups", gone, "freeMiB", s.Disk.Free>>20)
-	return drop(folder, gone)
+	return c.drop(folder, gone)
 }
 
 // checkRequested returns an error if a requested backup would fill a disk of the host to the end: etcd would exit, and
@@ -41,7 +41,7 @@ func (c Config) checkRequested(from source, folder string) error {
 		return err
 	}
 	s, err := c.situation(from, folder, nil)
-	if need := s.Database + walSegments; err == nil && from.Runs.Holds() && c.isOfHost(folder) && s.Disk.Free < need {
+	if need := s.Database + walSegments; err == nil && (from.Runs.Holds() || from.waitsForQuorum) && c.isOfHost(folder) && s.Disk.Free < need {
 		return fmt.Errorf("%w: the disk with %s has %d MiB free, and the backup and etcd need %d; "+
 			"free space, or choose another disk", unix.ENOSPC, folder, s.Disk.Free>>20, need>>20+1)
 	}

@@ -342,6 +342,12 @@ func (r *restoring) readBackup(ctx context.Context) error {
 		fmt.Fprintf(r.Out, ".\nWARNING: this backup may be stale: %s", reason.Finding{Reason: reason.Reason(r.backup.Manifest.Doubt)}.Message())
 	}
 	fmt.Fprintln(r.Out, ".")
+	if r.backup.Manifest != nil && reason.Reason(r.backup.Manifest.Doubt) == reason.BackupOfOutvotedMember {
+		r.refuse(reason.Finding{
+			Reason: reason.DataOutvoted, Subject: b.Name(),
+			Remedy: "restore a backup of another host, or an earlier one; going on would copy the damage to every member",
+		})
+	}
 	return nil
 }
 

@@ -182,6 +182,12 @@ func (r *restoring) compareSources(ctx context.Context) error {
 			Name: "the member on this host", Command: "`cluster-restore.sh --at latest`", Revision: max(r.found.Revision, r.found.Recorded),
 		})
 	}
+	if !r.own && r.chooses && !r.found.Quorum.Holds() && !start.Outvoted(filepath.Join(r.DataDirectory, "member")) {
+		// etcd may be unable to start on it, as without a WAL.
+		r.sources = append(r.sources, decide.Source{
+			Name: "the database on this host", Command: "`cluster-backup.sh DIRECTORY` here, and restore that backup", Revision: r.stored().Revision,
+		})
+	}
 	_, at := r.dataTime()
 	for _, s := range decide.Later(decide.Source{Revision: r.contents.Revision, Time: at}, r.sources) {
 		r.newest = max(r.newest, s.Revision)

@@ -16,7 +16,6 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
-	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 	memberstart "github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/test/integration/s3"
@@ -25,12 +24,13 @@ import (
 // R16.3
 func TestABackupOfAMemberWithAWrongValueDoesNotCount(t *testing.T) {
 	t.Parallel()
-	c := start(t, etcdclienttest.Options{Voters: 3})
+	c := startAsPods(t, 3)
 	h := c.hosts[0]
 	c.put(t, h, 0, 50)
 	c.commit(t, h)
 	must(t, h.spoilKey(7, 500, 1, flip))
-	if made, _ := newest(t, c.backUp(t, h)); made.Manifest.Doubt != reason.BackupOfOutvotedMember {
+	requested := c.backUp(t, h)
+	if made, _ := newest(t, requested); made.Manifest.Doubt != reason.BackupOfOutvotedMember {
 		t.Errorf("a requested backup is marked with %q", made.Manifest.Doubt)
 	}
 	folder := t.TempDir()
@@ -60,6 +60,13 @@ func TestABackupOfAMemberWithAWrongValueDoesNotCount(t *testing.T) {
 			}
 			return err
 		})
+	}
+
+	// R17.6. A host stops such a member, and leaves a marker.
+	h.process.Kill()
+	must(t, os.WriteFile(filepath.Join(h.data(), "member", "differs"), nil, 0o600))
+	for _, folder := range []string{requested, c.backUp(t, h)} {
+		refuses(t, c.restoreOn(t, c.hosts[1], folder), "--override DataOutvoted")
 	}
 }
 

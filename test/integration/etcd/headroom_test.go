@@ -97,6 +97,33 @@ func TestBackupsLeaveAFifthOfTheDiskFree(t *testing.T) {
 	}
 }
 
+// R16.3
+func TestARequestedBackupLeavesRoomForAnEtcdThatWaitsForQuorum(t *testing.T) {
+	t.Parallel()
+	c := startAsPods(t, 2)
+	h, disk := c.hosts[0], t.TempDir()
+	c.put(t, h, 0, 10)
+	c.commit(t, h)
+	h.process.Kill()
+	c.hosts[1].process.Kill()
+	giveDisk(t, disk)
+	free, err := files.Free(disk)
+	must(t, err)
+	filler, err := os.Create(filepath.Join(disk, "images"))
+	must(t, err)
+	must(t, errors.Join(unix.Fallocate(int(filler.Fd()), 0, 0, free-50<<20), filler.Close()))
+	config := backup.Config{
+		Endpoint: h.url(clientPort), TLS: c.restoreOn(t, h, "").TLS, DataDirectory: h.data(), Kubernetes: t.TempDir(), KubeletDisk: disk,
+		Now: time.Now, Log: t.Output(),
+	}
+	_, err = backup.Take(t.Context(), config, filepath.Join(disk, "stopped"))
+	must(t, err)
+	c.startsWithoutQuorum(t, h)
+	if _, err := backup.Take(t.Context(), config, filepath.Join(disk, "waiting")); !errors.Is(err, unix.ENOSPC) {
+		t.Errorf("got %v", err)
+	}
+}
+
 // The umask belongs to the process, so this test does not run in parallel.
 func TestATestRestoreIsPrivateWhateverTheUmask(t *testing.T) {
 	c := startAsPods(t, 1)

@@ -58,6 +58,7 @@ func TestLatestTakesTheNewestOfJournalOwnDataAndBucket(t *testing.T) {
 	c.recorded(t, h, 11, time.Now())
 	stop()
 	c.put(t, h, 10, 20)
+	c.commit(t, h)
 	h.process.Kill()
 	c.put(t, other, 20, 30)
 	made, _ := newest(t, c.backUp(t, other))
@@ -74,7 +75,13 @@ func TestLatestTakesTheNewestOfJournalOwnDataAndBucket(t *testing.T) {
 	member := filepath.Join(h.data(), "member")
 	must(t, os.Rename(member, member+".away"))
 	dryRunSays(t, latest, "cluster-restore.sh --lost='a b' --revision 11 "+h.backups())
-	must(t, os.Rename(member+".away", member))
+	// The database is later than the journal, and etcd cannot start without a WAL.
+	must(t, os.CopyFS(filepath.Join(member, "snap"), os.DirFS(filepath.Join(member+".away", "snap"))))
+	dryRunSays(t, latest, "nothing was changed", "the database on this host has later data", "cluster-backup.sh")
+	rescued := own
+	rescued.Backup = c.backUp(t, h)
+	dryRunSays(t, rescued, "at revision 21", "A real run does all of the above")
+	must(t, errors.Join(os.RemoveAll(member), os.Rename(member+".away", member)))
 
 	latest.Fetch = offsite.Options{Identity: identity, Settings: s3.WriteSettings(t, t.TempDir(), settings)}
 	own.Fetch, own.Lost = latest.Fetch, nil
