@@ -65,6 +65,21 @@ func TestTheBundleOfAPIServersComesBackWhileMembersAreWaitedFor(t *testing.T) {
 	}
 }
 
+// I13
+func TestTheBundleOfAPIServersComesBackWithTheCAThatMembersServe(t *testing.T) {
+	b := newBench(t, running(t)...)
+	b.rotate(1)
+	if err := b.Tracker().Delete(corev1.SchemeGroupVersion.WithResource("configmaps"), configNamespace, "etcd-serving-ca"); err != nil {
+		t.Fatal(err)
+	}
+	b.drop("etcd-client")
+	b.probe()
+	copied, err := b.CoreV1().ConfigMaps(configNamespace).Get(t.Context(), "etcd-serving-ca", metav1.GetOptions{})
+	if err != nil || !b.trusts(certificateIn(b.secret("etcd-serving-node-a")), copied.Data[bundleKey]) {
+		t.Errorf("API servers would not trust the members (error: %v)", err)
+	}
+}
+
 // All nodes get a second address, as when a cluster becomes dual stack.
 func TestNodesWithANewAddressGetCertificatesOneAfterTheOther(t *testing.T) {
 	b := newBench(t, running(t)...)

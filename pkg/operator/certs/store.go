@@ -81,9 +81,13 @@ func (r *reconciler) copies(ctx context.Context) {
 }
 
 // withoutNewest returns the bundle for API servers that have no certificate from the newest signer yet. What is stored stays,
-// unless it lacks another CA: so it is after a restore, and after a sleep in which all of them expired.
+// unless it lacks another CA: so it is after a restore, and after a sleep in which all of them expired. A CA from
+// which a member has a certificate is never left out (invariant I13).
 func (r *reconciler) withoutNewest(stored, bundle string) string {
 	newest := r.signerIn(server.signer)
+	if newest != nil && r.hasIssuedToMember(newest.Config.Certs[0]) {
+		return bundle
+	}
 	wanted := slices.DeleteFunc(parse(bundle), func(ca *x509.Certificate) bool {
 		return newest != nil && ca.Equal(newest.Config.Certs[0]) && !slices.ContainsFunc(parse(stored), ca.Equal)
 	})
@@ -93,6 +97,15 @@ func (r *reconciler) withoutNewest(stored, bundle string) string {
 	text, err := crypto.EncodeCertificates(wanted...)
 	r.Fail(err)
 	return string(text)
+}
+
+func (r *reconciler) hasIssuedToMember(ca *x509.Certificate) bool {
+	return slices.ContainsFunc(r.leaves, func(l leaf) bool {
+		secret := r.secrets[l.secret]
+		return l.node != "" && secret != nil && slices.ContainsFunc(parse(string(secret.Data[corev1.TLSCertKey])), func(c *x509.Certificate) bool {
+			return c.CheckSignatureFrom(ca) == nil
+		})
+	})
 }
 
 func (r *reconciler) copySecret(ctx context.Context, source *corev1.Secret, to string) error {
