@@ -243,9 +243,10 @@ func (p *draft) replaceBad() {
 // change replaces good certificates: clients' at any time, members' one node after the other (rule R14.4).
 func (p *draft) change() {
 	var node facts.NodeName
+	first := p.downWithNewAddress()
 	for i := range p.Leaves {
 		leaf := &p.Leaves[i]
-		if !leaf.Good || leaf.Node != "" && node != "" && leaf.Node != node {
+		if !leaf.Good || leaf.Node != "" && leaf.Node != cmp.Or(node, first, leaf.Node) {
 			continue
 		}
 		from := p.successor(leaf)
@@ -260,6 +261,19 @@ func (p *draft) change() {
 		}
 		p.Issue[leaf.Secret] = from
 	}
+}
+
+// downWithNewAddress returns a node whose voter its peers may refuse until it has a new certificate; empty if there is none.
+// The nodes before it would wait for that voter for ever.
+func (p *draft) downWithNewAddress() facts.NodeName {
+	for i := range p.Leaves {
+		leaf := &p.Leaves[i]
+		isDown := func(m Member) bool { return m.Node == leaf.Node && m.Started && !m.Healthy && !m.Lost }
+		if leaf.Good && leaf.LacksAddress && slices.ContainsFunc(p.Members, isDown) {
+			return leaf.Node
+		}
+	}
+	return ""
 }
 
 // successor returns the signer that a good certificate should be replaced from; empty if it should not, or not yet.

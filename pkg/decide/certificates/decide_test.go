@@ -148,6 +148,15 @@ func TestDecide(t *testing.T) {
 			edits: []func(*Facts){due, func(f *Facts) { f.Members[1].Healthy = false }},
 			want:  Decision{Issue: map[string]CA{"client": "S1"}, Waits: wait(reason.CertificatesWaitForVoter, "b", "")},
 		},
+		"a voter that may be down for its new address goes first": {
+			edits: []func(*Facts){func(f *Facts) {
+				for i := range f.Leaves {
+					f.Leaves[i].Asked, f.Leaves[i].LacksAddress = f.Leaves[i].Node != "", f.Leaves[i].Node != ""
+				}
+				f.Members[2].Healthy = false
+			}},
+			want: Decision{Issue: map[string]CA{"c": "S1"}},
+		},
 		"C7 certificates are due, and a host is off": {
 			edits: []func(*Facts){due, func(f *Facts) {
 				f.Members[2].Lost, f.Members[2].Healthy, f.Members[2].Current, f.Members[2].Serves = true, false, facts.Unknown, nil
