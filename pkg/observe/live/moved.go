@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"net/netip"
 	"slices"
@@ -35,8 +36,13 @@ func (l *observation) probe(ctx context.Context, listed etcdclient.MemberList) (
 		probes, err = l.Config.Etcd.Probe(ctx, listed)
 		return probes, nil, err
 	}
+	// Only the probes show where to ask for links. Asking after them would make each pass too old for an install, if a
+	// host is silent. So they are asked where they were last time, and again if that was wrong.
+	guessed := l.asLastAsked(members)
+	waitForLinks := l.askLinks(ctx, guessed)
 	listed.Members = slices.Concat(members, moved)
 	both, err := l.Config.Etcd.Probe(ctx, listed)
+	waitForLinks()
 	if err != nil {
 		return nil, nil, err
 	}
@@ -48,6 +54,19 @@ func (l *observation) probe(ctx context.Context, listed etcdclient.MemberList) (
 			probes[i], members[i], servedAt[second.ID] = second, second.Member, at[0]
 		}
 	}
-	l.askLinks(ctx, members)()
+	if !slices.EqualFunc(guessed, members, func(a, b etcdclient.Member) bool { return slices.Equal(a.ClientURLs, b.ClientURLs) }) {
+		l.askLinks(ctx, members)()
+	}
 	return probes, servedAt, nil
+}
+
+// asLastAsked returns the members with the client URLs at which they were last asked for their links.
+func (o *Observer) asLastAsked(members []etcdclient.Member) []etcdclient.Member {
+	members = slices.Clone(members)
+	for _, last := range cmp.Or(o.lastLinks.Load(), &lastLinks{}).members {
+		if i := slices.IndexFunc(members, func(m etcdclient.Member) bool { return m.ID == last.ID }); i >= 0 {
+			members[i].ClientURLs = last.ClientURLs
+		}
+	}
+	return members
 }
