@@ -120,8 +120,14 @@ func (c *controller) carryOut(ctx context.Context, p *pass.Pass) error {
 	change := etcdclient.Change{Endpoints: p.Endpoints, Judged: etcdclient.JudgedFrom(&p.Snapshot), Through: d.Member}
 	if d.Step == defrag.MoveLeader {
 		defer c.Source.AskForPass()
-		defer c.memory.leave()
-		return c.etcd.MoveLeader(ctx, change, d.MoveLeaderTo)
+		err := c.etcd.MoveLeader(ctx, change, d.MoveLeaderTo)
+		if !errors.Is(err, etcdclient.ErrOutcomeUnknown) {
+			c.memory.leave()
+			return err
+		}
+		// It was sent, and each such attempt stops writes for up to an election timeout.
+		c.stopAfterFailure(d.Subject, err)
+		return nil
 	}
 	// It may take minutes, and conditions are written meanwhile.
 	go c.defragment(ctx, p, change)
@@ -155,10 +161,14 @@ func (c *controller) defragment(ctx context.Context, p *pass.Pass, change etcdcl
 	case errors.Is(err, etcdclient.ErrSetChanged), errors.Is(err, pass.ErrLeaseNotFresh), outdated:
 		c.memory.leave()
 	default:
-		failure := reason.Finding{Reason: reason.DefragmentationFailed, Subject: m.Label(), Other: err.Error()}
-		c.memory.stop(failure, pause)
-		c.Recorder.Warning(eventFailed, failure.Message())
+		c.stopAfterFailure(m.Label(), err)
 	}
+}
+
+func (c *controller) stopAfterFailure(member string, err error) {
+	failure := reason.Finding{Reason: reason.DefragmentationFailed, Subject: member, Other: err.Error()}
+	c.memory.stop(failure, pause)
+	c.Recorder.Warning(eventFailed, failure.Message())
 }
 
 // confirm is the second look. It must not take this very defragmentation for one that is under way.

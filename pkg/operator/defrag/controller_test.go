@@ -48,6 +48,9 @@ type scene struct {
 	before func() error
 	// metrics is the error of reading those of a member.
 	metrics error
+	// handover is the error of a transfer of leadership, and handovers counts those.
+	handover  error
+	handovers int
 }
 
 type conn struct {
@@ -62,6 +65,13 @@ func (c conn) Defragment(ctx context.Context) error {
 		err = errors.Join(err, c.scene.before())
 	}
 	return errors.Join(err, c.Conn.Defragment(ctx))
+}
+
+func (c conn) MoveLeader(ctx context.Context, to facts.MemberID) error {
+	if c.scene.handovers++; c.scene.handover != nil {
+		return c.scene.handover
+	}
+	return c.Conn.MoveLeader(ctx, to)
 }
 
 func (c conn) Activity(ctx context.Context) (etcdclient.Activity, error) {
@@ -219,6 +229,20 @@ func TestDefragmentation(t *testing.T) {
 			s.Error("it is never tried again")
 		}
 		s.condition("Degraded", operatorv1.ConditionFalse, "")
+	})
+	run(t, "a failed handover, which stops writes, is not repeated for an hour", func(s *scene) {
+		s.handover = context.DeadlineExceeded
+		for range 8 {
+			s.pass()
+		}
+		s.condition("Degraded", operatorv1.ConditionTrue, reason.DefragmentationFailed)
+		s.handover = nil
+		time.Sleep(pause)
+		s.pass()
+		s.pass()
+		if s.handovers != 2 || len(s.sent) != 3 {
+			s.Errorf("%d handovers; defragmented %v", s.handovers, s.sent)
+		}
 	})
 	run(t, "a new process keeps what a member says of its defragmentation", func(s *scene) {
 		for _, observation := range []struct {
