@@ -36,13 +36,21 @@ func (c *controller) bringBinary(ctx context.Context, p *pass.Pass, r *pass.Resu
 		passBy(&r.Next, c.Clock.Now().Add(judgeAgain))
 		return
 	}
+	failed := slices.IndexFunc(pods, func(pod *corev1.Pod) bool { return c.stopsBuild(p, view, pods, pod) })
 	i := slices.IndexFunc(view.SortedNodes, func(node *facts.Node) bool {
+		// The host of the failure may be cordoned or on hold by now. One whose voter is down has nothing to lose.
+		if _, voter := view.VoterOn(node.Name); failed >= 0 && pods[failed].Spec.NodeName != string(node.Name) && (voter == nil || !voter.IsDown()) {
+			return false
+		}
 		// Outside an upgrade, the pod would most likely just replace one that a drain has evicted.
 		canWait := mayBeDrained(node) && !p.Upgrading()
 		return !c.hasBuild(p, pods, node) && !canWait && !isLeaving(view, node) && rollout.MayTakeBinary(view, node.Name) &&
 			!c.isOfFormerOperator(node.Etcd.Revision)
 	})
 	if i < 0 {
+		if failed >= 0 {
+			reportFailedBuild(pods[failed], r)
+		}
 		return
 	}
 	wanted, err := c.binaryPod(p, view.SortedNodes[i])
@@ -64,6 +72,19 @@ func (c *controller) bringBinary(ctx context.Context, p *pass.Pass, r *pass.Resu
 	err = c.createBinaryPod(ctx, p, wanted)
 	r.Fail(err)
 	r.Again = r.Again || err == nil
+}
+
+// stopsBuild reports whether a pod has failed to bring this build to a host that stays, and still lacks it.
+func (c *controller) stopsBuild(p *pass.Pass, view *facts.View, pods []*corev1.Pod, pod *corev1.Pod) bool {
+	node := view.Node(facts.NodeName(pod.Spec.NodeName))
+	return pod.Labels[appLabel] == appBinary && pod.Status.Phase == corev1.PodFailed && c.isOfThisBuild(pod) &&
+		node.IsReady() && node.ControlPlane && !isLeaving(view, node) && !c.hasBuild(p, pods, node)
+}
+
+func reportFailedBuild(pod *corev1.Pod, r *pass.Result) {
+	r.Fail(fmt.Errorf("node %s keeps its etcd-member, and no further host gets the new one; "+
+		"see `oc logs -n %s %s --all-containers`: %s",
+		pod.Spec.NodeName, namespace, pod.Name, strings.Join(observe.LastWords(pod), "; ")))
 }
 
 // LackBuild names the nodes of voters that are not known to have this operator's build of etcd-member (rule R15.5).
@@ -123,9 +144,7 @@ func (c *controller) binaryUnderWay(ctx context.Context, view *facts.View, pods 
 // clearBinaryPod frees the name of a finished pod. A failure of this build is left to be read first.
 func (c *controller) clearBinaryPod(ctx context.Context, pod *corev1.Pod, r *pass.Result) {
 	if pod.Status.Phase == corev1.PodFailed && c.isOfThisBuild(pod) {
-		r.Fail(fmt.Errorf("node %s keeps its etcd-member, and no further host gets the new one; "+
-			"see `oc logs -n %s %s --all-containers`: %s",
-			pod.Spec.NodeName, namespace, pod.Name, strings.Join(observe.LastWords(pod), "; ")))
+		reportFailedBuild(pod, r)
 		if later := observe.FinishedAt(pod).Add(installLimit); c.Clock.Now().Before(later) {
 			passBy(&r.Next, later)
 			return

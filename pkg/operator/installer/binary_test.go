@@ -85,6 +85,21 @@ func TestABuildThatFailsItsSmokeTestGoesNoFurther(t *testing.T) {
 }
 
 // R13.11
+func TestAFailedBuildGoesNoFurtherWhileSomebodyLooksAtItsHost(t *testing.T) {
+	h := newHosts(t)
+	h.OperatorImage, h.outcome = "faulty", endAs(corev1.PodFailed)
+	h.expect("with a faulty build", appBinary, "node-a")
+	h.edits = []world.Edit{world.Node(world.A, func(n *facts.Node) { n.Cordoned = true })}
+	h.clock.Step(installLimit)
+	h.expect("while that node is cordoned", appBinary)
+	if err := errors.Join(h.result.Errors...); err == nil || !strings.Contains(err.Error(), "etcd-host-binary-node-a") {
+		t.Errorf("reported: %v", err)
+	}
+	h.edits = append(h.edits, world.Unhealthy(world.C, time.Hour), world.Node(world.C, func(n *facts.Node) { n.Etcd.Ready, n.Etcd.ContainerReady = facts.False, facts.False }))
+	h.expect("when a voter is down", appBinary, "node-c")
+}
+
+// R13.11
 func TestAPodWithABinaryHoldsOthersBackAndIsDeletedWhenAVoterFails(t *testing.T) {
 	h := newHosts(t)
 	h.OperatorImage, h.outcome = "next", endAs(corev1.PodPending)

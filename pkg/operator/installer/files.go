@@ -79,27 +79,38 @@ func (c *controller) refresh(ctx context.Context, p *pass.Pass, r *pass.Result) 
 			passBy(&r.Next, until)
 			continue
 		}
-		if i := slices.IndexFunc(pods, func(pod *corev1.Pod) bool {
-			return pod.Name == filesName(wanted) && pod.Status.Phase == corev1.PodFailed
-		}); i >= 0 {
-			r.Fail(fmt.Errorf("install files on node %s: %s", node.Name, strings.Join(observe.LastWords(pods[i]), "; ")))
-			// Other files are tried at once: after a change of address, the old ones were what failed.
-			same := pods[i].Annotations[filesAnnotation] == wanted.Annotations[filesAnnotation]
-			if later := observe.FinishedAt(pods[i]).Add(retryFiles); same && c.Clock.Now().Before(later) {
+		if i := slices.IndexFunc(pods, func(pod *corev1.Pod) bool { return pod.Name == filesName(wanted) }); i >= 0 {
+			if later := c.reportFilesPod(pods[i], wanted, r); c.Clock.Now().Before(later) {
 				passBy(&r.Next, later)
 				continue
 			}
-		}
-		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Name == filesName(wanted) && pod.DeletionTimestamp != nil }) {
-			// Deleting it again would only write another event.
-			passBy(&r.Next, c.Clock.Now().Add(judgeAgain))
-			return
 		}
 		err = c.replace(ctx, wanted)
 		r.Fail(err)
 		r.Again = err == nil
 		return
 	}
+}
+
+// reportFilesPod reports a pod that has failed or hangs, and returns when the wanted one may replace it.
+func (c *controller) reportFilesPod(pod, wanted *corev1.Pod, r *pass.Result) (retry time.Time) {
+	if pod.Status.Phase == corev1.PodFailed {
+		r.Fail(fmt.Errorf("install files on node %s: %s", pod.Spec.NodeName, strings.Join(observe.LastWords(pod), "; ")))
+		retry = observe.FinishedAt(pod).Add(retryFiles)
+	} else if isUnfinished(pod) {
+		r.Fail(fmt.Errorf("pod %s has not finished within %s; see `oc describe pod -n %s %[1]s`", pod.Name, installLimit, namespace))
+		// Other hosts get their files meanwhile.
+		retry = pod.CreationTimestamp.Add(2 * installLimit)
+	}
+	switch {
+	case pod.DeletionTimestamp != nil:
+		// Deleting it again would only write another event.
+		return c.Clock.Now().Add(judgeAgain)
+	case pod.Annotations[filesAnnotation] != wanted.Annotations[filesAnnotation]:
+		// Other files are tried at once: after a change of address, the old ones were what failed.
+		return time.Time{}
+	}
+	return retry
 }
 
 // isLeaving reports whether a node is being deleted, or its Machine is and hosts no member. A new pod would prolong its drain.

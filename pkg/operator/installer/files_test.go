@@ -345,3 +345,20 @@ func TestARunningPodIsCheckedAgainSoon(t *testing.T) {
 		t.Errorf("the next pass is due at %v, want %v", r.Next, want)
 	}
 }
+
+// R13.10
+func TestAPodForFilesThatHangsIsReportedAndLetsOtherHostsGoFirst(t *testing.T) {
+	h := newHosts(t)
+	h.issue("node-a", "renewed")
+	h.issue("node-b", "renewed")
+	h.outcome = func(*corev1.Pod) corev1.PodPhase { return corev1.PodPending }
+	h.expect("at first", appFiles, "node-a")
+	h.outcome = endAs(corev1.PodSucceeded)
+	h.clock.Step(installLimit)
+	h.expect("while it hangs", appFiles, "node-b")
+	if len(h.result.Errors) != 1 || !strings.Contains(h.result.Errors[0].Error(), "etcd-host-files-node-a") {
+		t.Errorf("reported: %v", h.result.Errors)
+	}
+	h.clock.Step(installLimit)
+	h.expect("later", appFiles, "node-a")
+}

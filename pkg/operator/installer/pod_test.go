@@ -196,7 +196,7 @@ func TestAPodForFilesThatHangsInDeletionIsNotDeletedAgain(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			old := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: appFiles + "-a", Labels: map[string]string{appLabel: appFiles}, DeletionTimestamp: test.deleted}}
-			old.Spec.NodeName = "a"
+			old.Spec.NodeName, old.Status.Phase = "a", corev1.PodSucceeded
 			pods := cache.NewIndexer(cache.MetaNamespaceKeyFunc, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})
 			if err := pods.Add(old); err != nil {
 				t.Fatal(err)
