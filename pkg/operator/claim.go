@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -73,7 +74,7 @@ func (c *claim) annotate(ctx context.Context) error {
 		_, err := write()
 		// A role or an admission policy may refuse this write, and accept the predecessor's. To wait for ever would stop
 		// all repairs, so a refusal is waited out.
-		switch refused := apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err); {
+		switch refused := isRefusal(err); {
 		case err == nil:
 			c.claimed = append(c.claimed, object)
 		case refused && c.clock.Since(c.began) < lateWriteLimit:
@@ -102,4 +103,11 @@ func (c *claim) annotate(ctx context.Context) error {
 		})
 	}
 	return errors.Join(errs...)
+}
+
+// isRefusal reports whether authorization or admission has rejected a write. A webhook that is down does so with status 500,
+// and only the text tells that from a failure of etcd.
+func isRefusal(err error) bool {
+	return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) ||
+		apierrors.IsInternalError(err) && strings.Contains(err.Error(), "failed calling webhook")
 }

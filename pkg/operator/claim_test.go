@@ -68,6 +68,7 @@ func TestARefusedClaimIsReportedAndWaitedOut(t *testing.T) {
 		apierrors.NewForbidden(policyv1.Resource("poddisruptionbudgets"), "etcd-guard-pdb", errors.New("may not patch")),
 		apierrors.NewInvalid(policyv1.SchemeGroupVersion.WithKind("PodDisruptionBudget").GroupKind(), "etcd-guard-pdb", nil),
 		apierrors.NewBadRequest("a webhook denies annotations"),
+		apierrors.NewInternalError(errors.New(`failed calling webhook "policy.example": no endpoints available for service "policy"`)),
 	} {
 		kube, now := fake.NewClientset(), testclock.NewFakeClock(time.Unix(1, 0))
 		kube.PrependReactor("patch", "poddisruptionbudgets", func(kubetesting.Action) (bool, runtime.Object, error) {

@@ -30,6 +30,9 @@ const readTimeout = 3 * time.Second
 // writeTimeout bounds one attempt to write it, also beside slow disks.
 const writeTimeout = 10 * time.Second
 
+// mostPodReads is how often a candidate tries to read the holder's pod before it goes by the Lease alone.
+const mostPodReads = 10
+
 // ErrDeposed says that the Lease names this process no longer. The process must exit.
 var ErrDeposed = errors.New("this process has lost the leader lease")
 
@@ -98,12 +101,16 @@ func (l *lock) Get(ctx context.Context) (record *resourcelock.LeaderElectionReco
 		return record, raw, err
 	}
 	// client-go would try again only after up to a minute.
-	ended := false
+	ended, podReads := false, 0
 	_ = wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 		ctx, cancel := context.WithTimeout(ctx, readTimeout)
 		defer cancel()
 		if record, raw, err = l.Interface.Get(ctx); err == nil {
-			ended, err = l.hasEnded(ctx, record.HolderIdentity)
+			podReads++
+			if ended, err = l.hasEnded(ctx, record.HolderIdentity); err != nil && podReads >= mostPodReads {
+				klog.ErrorS(err, "Waiting for the lease to expire")
+				err = nil
+			}
 		}
 		if err != nil && !apierrors.IsNotFound(err) {
 			klog.ErrorS(err, "Waiting for the API server")

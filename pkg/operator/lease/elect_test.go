@@ -146,6 +146,28 @@ func TestOnlyAFencedHolderWhosePodHasEndedLosesTheLeaseEarly(t *testing.T) {
 }
 
 // R10.8
+func TestALeaseExpiresAlthoughItsHoldersPodCannotBeRead(t *testing.T) {
+	inCluster(t, pod(running), func(c *cluster) {
+		c.kube.PrependReactor("get", "pods", func(kubetesting.Action) (bool, runtime.Object, error) {
+			return true, nil, errors.New("forbidden")
+		})
+		held := lease(func(s *coordinationv1.LeaseSpec) {
+			s.HolderIdentity, s.LeaseDurationSeconds = new(PodIdentity("old")), new(int32(137))
+		})
+		if _, err := c.kube.CoordinationV1().Leases(namespace).Create(c.Context(), held, metav1.CreateOptions{}); err != nil {
+			c.Fatal(err)
+		}
+		p := c.start(PodIdentity("new"))
+		if elapse(term - 2*time.Second); p.leads.Load() {
+			c.Error("leads before the lease has expired")
+		}
+		if elapse(2 * time.Minute); !p.leads.Load() {
+			c.Error("does not lead after the lease has expired")
+		}
+	})
+}
+
+// R10.8
 func TestAnOutageOfTheAPIDeposesNobody(t *testing.T) {
 	for after := range 26 {
 		inCluster(t, pod(running), func(c *cluster) {
