@@ -89,7 +89,13 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) (r pass.Result) {
 	if maps.Equal(seen.Data, wanted) {
 		return r
 	}
-	r.Again, err = c.WriteConfigMap(ctx, c.configMaps, configMap, Name, func(map[string]string) (map[string]string, error) { return wanted, nil })
+	r.Again, err = c.WriteConfigMap(ctx, c.configMaps, configMap, Name, func(stored map[string]string) (map[string]string, error) {
+		// The cache may be empty or behind, and etcd has not said whether it was restored.
+		if p.Snapshot.ClusterID == 0 && stored[restoredKey] != "" {
+			wanted[restoredKey] = stored[restoredKey]
+		}
+		return wanted, nil
+	})
 	r.Fail(err)
 	return r
 }

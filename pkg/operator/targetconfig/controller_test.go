@@ -47,7 +47,7 @@ func TestOnlyARestoreChangesTheRevisionForACluster(t *testing.T) {
 		{"restored once more", 0xc3, []uint64{0xc1, 0xc2}, false, "c3"},
 	} {
 		if step.restart {
-			controller = start()
+			controller, o.Cached = start(), passtest.Cache()
 		}
 		etcd.replaced = step.replaced
 		for range 2 {
