@@ -93,7 +93,8 @@ func proberSucceeds(readings []reading, to facts.MemberID) facts.Fact {
 			return facts.False
 		}
 	}
-	if reconnected {
+	// A restart of the peer may count twice. A link that breaks more often would never be judged.
+	if reconnected && now.Disconnects <= readings[0].peers[to].Disconnects+2 {
 		return facts.True
 	}
 	return facts.Unknown

@@ -75,3 +75,14 @@ func TestAPeerThatHasJustConnectedIsLinkedAtOnce(t *testing.T) {
 		t.Errorf("after ten minutes without a reading: %+v", links[0])
 	}
 }
+
+func TestALinkThatKeepsReconnectingIsNotLinked(t *testing.T) {
+	var history ProberHistory
+	for i := range uint64(30) {
+		peers := map[facts.MemberID]etcdclient.PeerCounts{2: {Active: true, Disconnects: i, Checks: 4 * i}}
+		links := []facts.Link{{From: 1, To: 2}}
+		if history.judge(1, reading{time.Unix(10*int64(i), 0), peers}, links); i > 2 && links[0].Reaches.Holds() {
+			t.Fatalf("after %d disconnects: %+v", i, links[0])
+		}
+	}
+}
