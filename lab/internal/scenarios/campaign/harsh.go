@@ -75,6 +75,8 @@ var (
 	replacementRequests = []string{
 		"etcd add", "etcd promote", "etcd remove", "etcd move-leader", "patch machines", "create pods.*guard", "delete pods.*guard",
 		"watch machines", "(create|update) configmaps.*(open-calls|endpoints)",
+		// A late promotion does harm only if several other choices fit, so it is drawn more often.
+		"etcd promote", "etcd promote",
 	}
 	rolloutRequests = []string{
 		"create pods.*installer", "(patch|update) etcds/status", "(patch|update) poddisruptionbudgets", "list leases", "list nodes",
