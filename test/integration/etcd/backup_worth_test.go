@@ -26,6 +26,7 @@ func TestABackupOfAMemberWithAWrongValueDoesNotCount(t *testing.T) {
 	t.Parallel()
 	c := startAsPods(t, 3)
 	h := c.hosts[0]
+	c.runsUnwatched(t, h)
 	c.put(t, h, 0, 50)
 	c.commit(t, h)
 	must(t, h.spoilKey(7, 500, 1, flip))

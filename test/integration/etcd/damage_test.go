@@ -74,6 +74,15 @@ func (h *host) spoilKey(number, distance, length int, change func([]byte)) error
 	return err
 }
 
+// runsUnwatched starts a member again as plain etcd, for a test that damages it while it runs. Its host would stop it, if
+// the comparison that follows a start had not ended yet (R12.2).
+func (c *cluster) runsUnwatched(t *testing.T, h *host) {
+	t.Helper()
+	h.process.Kill()
+	c.run(t, h)
+	c.serves(t, h)
+}
+
 // commit returns when a member has written all changes to its database. It does that before it hashes the whole file.
 func (c *cluster) commit(t *testing.T, h *host) {
 	t.Helper()

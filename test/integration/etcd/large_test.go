@@ -77,6 +77,7 @@ func hashesRead(t *testing.T, hosts ...*host) (counts []string) {
 func TestAWrongValueInALargeDatabaseIsFoundWithoutStallingAVoter(t *testing.T) {
 	c := startChecked(t)
 	bad, compact := c.hosts[2], c.compactor(t)
+	c.runsUnwatched(t, bad)
 	c.put(t, bad, 0, 20)
 	c.enlarge(t)
 	for _, h := range c.hosts {
