@@ -283,6 +283,39 @@ func TestClusterScopedResourcesComeBackByTheirCRDOrType(t *testing.T) {
 	s.wants("recover --before-deletion crd/widgets.example.com", 0, "name: late", "printed: 2", "(?s)not printed.*/early")
 }
 
+func TestANewClaimOfTheSameNameIsNotTakenForTheOldOne(t *testing.T) {
+	s := newShop(t)
+	const claim = "persistentvolumeclaims/shop/data"
+	s.namespace("")
+	s.add("persistentvolumes/disk", "PersistentVolume", "",
+		"spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: shop, name: data, uid: u1}}")
+	s.add(claim, "PersistentVolumeClaim", "uid: u1", "spec: {volumeName: disk}, status: {phase: Bound}")
+	at := "recover -n shop --at " + s.Pass(1).Format(time.RFC3339)
+	s.wants(at, 0, "!new ones")
+	s.remove(1, claim)
+	s.add(claim, "PersistentVolumeClaim", "uid: u2", "spec: {}")
+	s.Pass(1)
+	for _, command := range []string{at, at + " pvc/data", "recover -n shop --before-deletion pvc/data"} {
+		s.wants(command, 0, "WARNING: new ones have these names")
+	}
+}
+
+func TestARangeTakesTheGroupsOnBothSidesOfAGap(t *testing.T) {
+	s := newShop(t)
+	s.namespace("")
+	for _, role := range []string{"roles/shop/before", "roles/shop/after"} {
+		s.add(role, "Role", "", "")
+		s.remove(4, role)
+		s.Stop()
+		s.prices(role)
+		s.Record()
+		s.Pass(10)
+		s.BackUp()
+		s.Pass(1)
+	}
+	s.wants("recover --deletion 1-1000", 0, "name: after", "name: before")
+}
+
 func TestAllThatASlowScriptDeletedIsNamedAndComesBackInOneRange(t *testing.T) {
 	s := newShop(t)
 	s.namespace("")

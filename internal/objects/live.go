@@ -157,7 +157,7 @@ func (r *recovery) noteLive(k keyspace.Key, o *object) {
 		r.note("WARNING: these exist, but cannot be read. `oc replace` would drop their present owners, finalizers and bindings", r.name(k))
 	case live != nil && live.isTerminating():
 		r.note("WARNING: these are still Terminating, which no update can undo. Once they are gone, run this command again", r.name(k))
-	case live != nil && r.removed[k] && special[k.Type].retained != nil && live.GetUID() != o.GetUID():
+	case live != nil && special[k.Type].retained != nil && live.GetUID() != o.GetUID():
 		r.note("WARNING: new ones have these names. To get the old data back, delete the new ones first", r.name(k))
 	case live != nil && r.removed[k]:
 		r.note("WARNING: these exist, and `oc create` leaves them as they are. To replace one, recover it by its name", r.name(k))

@@ -61,15 +61,17 @@ func (u Undo) pick(ctx context.Context, t *timeline) (p picked, err error) {
 		what, format(t.runs[0].From), format(t.runs[len(t.runs)-1].To), cmp.Or(keyspace.Some(others, maxOtherNames), "nothing"))
 }
 
-// inRange returns the removals of a listed group. If two histories have those revisions, it is the first since u.Since.
+// inRange returns the removals of the listed groups, also beyond a gap. If two histories have the same revisions, it is
+// the first since u.Since.
 func (u Undo) inRange(waves []*wave) (taken []*removal) {
+	var previous *wave
 	for _, w := range waves {
-		if len(w.notable()) == 0 || len(taken) > 0 && w.run != taken[0].wave.run {
+		if len(w.notable()) == 0 || previous != nil && w.run != previous.run && w.first <= previous.last {
 			continue
 		}
 		for _, r := range w.removals {
 			if u.First <= r.root && r.root <= u.Last && isOf(r.Key, u.Namespace) {
-				taken = append(taken, r)
+				taken, previous = append(taken, r), w
 			}
 		}
 	}
