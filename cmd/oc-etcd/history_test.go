@@ -263,6 +263,15 @@ func TestHistoryHidesSecretsAndDecryptsWithALaterKey(t *testing.T) {
 	s.wants("recover -n shop --at latest", 0, "tea: one", "confidential.*configmaps/prices")
 }
 
+// Without the settings, a rebuild would not learn of later data and hosts in the bucket.
+func TestARebuildRefusesSettingsThatItCannotRead(t *testing.T) {
+	s, directory := newShop(t), t.TempDir()
+	status, _, log := runAmong(t, nil, "rebuild", "--address", "192.0.2.1", "--settings", directory+"/mistyped", s.BackUp(), directory)
+	if status != 1 || !strings.Contains(log, "error: read the off-site settings") {
+		t.Errorf("status %d: %s", status, log)
+	}
+}
+
 func TestWrongUsageOfTheJournalIsRefused(t *testing.T) {
 	for _, arguments := range []string{
 		"recover -n shop --at 14:03", "recover -n shop --at=", "recover -n shop --at 1m --revision 5", "recover -n shop --at 1m --before-deletion",

@@ -58,6 +58,11 @@ Without connection flags, --finish uses the kubeconfig in DIRECTORY.`,
 		if err := rebuild.CheckDirectory(directory); err != nil {
 			return err
 		}
+		// A backup in a directory needs no settings.
+		settings, err := offsite.ReadSettings(c.Flag("settings").Value.String())
+		if err != nil && c.Flag("settings").Value.String() != "" {
+			return err
+		}
 		b, err := open(arguments[0])
 		if err != nil {
 			return err
@@ -67,9 +72,7 @@ Without connection flags, --finish uses the kubeconfig in DIRECTORY.`,
 		if err != nil {
 			return err
 		}
-		// A backup in a directory needs no settings.
-		parts.Offsite, _ = offsite.ReadSettings(c.Flag("settings").Value.String())
-		parts.Location, parts.Drill = arguments[0], drill
+		parts.Offsite, parts.Location, parts.Drill = settings, arguments[0], drill
 		lost, err := parts.Write(directory, addresses, time.Now())
 		if err != nil {
 			return err

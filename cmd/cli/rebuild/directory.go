@@ -168,6 +168,9 @@ func (p *Parts) Write(directory string, addresses []net.IP, now time.Time) (lost
 	for name, content := range p.ignition {
 		files["ignition/"+name] = content
 	}
+	if p.Drill {
+		files["host/drill"] = nil
+	}
 	if p.kubeconfig != nil {
 		files["kubeconfig"] = p.kubeconfig
 	}

@@ -9,6 +9,8 @@ resources=/etc/kubernetes/static-pod-resources
 work=$resources/etcd-rebuild
 # It names the snapshot with which this script began on this host.
 marker=$resources/etcd-host/rebuilt-from
+# It exists if that was for a drill.
+drill=$resources/etcd-host/rebuilt-for-drill
 # It exists while the files of static pods are only those that this script has unpacked.
 unpacked=$resources/etcd-host/rebuild-unpacked
 pods=(kube-apiserver kube-controller-manager kube-scheduler)
@@ -48,6 +50,9 @@ if [[ $began != "$snapshot" ]] && has_data || { [[ -z $began ]] && any "$manifes
 	{ ! has_data && any "$manifests/kube-apiserver-pod.yaml"; }; then
 	fail "nothing was changed: this host already belongs to a cluster; use cluster-restore.sh here, or take a new host"
 fi
+if has_data && [[ -e $here/drill && ! -e $drill ]]; then
+	fail "nothing was changed: this host was restored without --drill, and may upload to the bucket; power it off, and take a new host"
+fi
 if ! has_data && [[ ! -e $unpacked ]] && any "$resources"/{kube-apiserver-pod-*,etcd-pod-*/*}; then
 	fail "nothing was changed: $resources has a cluster's files, and perhaps its last encryption keys; use cluster-restore.sh here, or move kube-* and etcd-pod-* away from there"
 fi
@@ -67,6 +72,8 @@ if ! has_data; then
 	clean_up
 	mkdir -p "$manifests" "${marker%/*}"
 	echo "$snapshot" >"$marker"
+	rm -f "$drill"
+	[[ ! -e $here/drill ]] || : >"$drill"
 	: >"$unpacked"
 	tar -C /etc/kubernetes -xzf "${archives[0]}"
 	# An earlier attempt may have had another revision.

@@ -289,6 +289,9 @@ func TestADrillKnowsAllHostsAndUploadsNothing(t *testing.T) {
 	if got, err := exec.Command("tar", "-xOzf", archive, work+"/input/offsite/"+offsite.RolledBack).Output(); string(got) != offsite.Drill {
 		t.Errorf("copies go to %q: %v", got, err)
 	}
+	if _, err := os.Stat(filepath.Join(directory, "host", "drill")); err != nil {
+		t.Error(err)
+	}
 	if !bytes.Contains(p.kubeconfig, []byte("tls-server-name: api-int.example.test\n")) {
 		t.Errorf("the kubeconfig is %s", p.kubeconfig)
 	}

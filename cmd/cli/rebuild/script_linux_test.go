@@ -46,6 +46,24 @@ func TestTheScriptDeletesOnlyKeysThatItHasUnpacked(t *testing.T) {
 	}
 }
 
+// R17.11: the mark of a drill is in the archive, which is not unpacked on a host with data.
+func TestAHostThatWasRestoredInEarnestIsNotTakenForADrill(t *testing.T) {
+	for _, drill := range []bool{false, true} {
+		files := map[string]string{}
+		if drill {
+			files["drill"] = ""
+		}
+		root := hostWith(t, files)
+		dryRunRefuses(root)
+		for _, name := range []string{"drill", "var/lib/etcd/member/snap/db"} {
+			check(t, write(root, name, strings.NewReader("")))
+		}
+		if refuses, output := dryRunRefuses(root); refuses == drill {
+			t.Errorf("first as a drill: %v; then %s", drill, output)
+		}
+	}
+}
+
 // R17.11: the containers of a dry run's pod would never see a file in a directory that was made anew.
 func TestTheScriptEmptiesTheDirectoriesThatThePodHasMounted(t *testing.T) {
 	root := hostWith(t, map[string]string{
