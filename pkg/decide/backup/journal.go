@@ -34,7 +34,8 @@ func JournalRoom(s Situation) int64 {
 }
 
 // JournalBegins returns the time before which no journal is needed: that of the last backup that is a day old. Without
-// the changes since that backup, the first hours of the day could not be restored.
+// the changes since that backup, the first hours of the day could not be restored. One that is over two days old counts
+// only while it is the newest: the journal then has the only copy of all that came after it.
 func JournalBegins(s Situation) time.Time {
 	day, begins := s.Now.Add(-JournalKept), time.Time{}
 	for _, b := range s.Backups {
@@ -42,7 +43,8 @@ func JournalBegins(s Situation) time.Time {
 			begins = b.Time
 		}
 	}
-	if day.Sub(begins) > JournalKept {
+	superseded := slices.ContainsFunc(s.Backups, func(b Backup) bool { return b.Time.After(begins) })
+	if begins.IsZero() || superseded && day.Sub(begins) > JournalKept {
 		return day
 	}
 	return begins

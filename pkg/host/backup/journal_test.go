@@ -242,3 +242,21 @@ func TestAHostCountsOnTurnsOnlyAmongThreeVoters(t *testing.T) {
 		j.upkeep(step.want)
 	}
 }
+
+// R16.8
+func TestTheJournalStillContinuesTheNewestBackupAfterDaysWithoutAnother(t *testing.T) {
+	j := newJournaled(t)
+	first, _ := segmentFiles(j.Directory)
+	for range 60 {
+		j.Stop()
+		j.Now = j.Now.Add(time.Hour)
+		j.Record()
+		j.Put("a", "1")
+		j.Pass(1)
+		j.Stop()
+		j.upkeep(reason.JournalCurrent)
+	}
+	if all, _ := segmentFiles(j.Directory); all[0].Name() != first[0].Name() {
+		t.Errorf("the journal begins with %s, and the backup is in %s", all[0].Name(), first[0].Name())
+	}
+}

@@ -71,6 +71,10 @@ func (u *journalUploader) upload(ctx context.Context, slot time.Time) (span jour
 	if settings == nil || settings[offsite.RolledBack] != "" || u.isArbiter() || len(stretches) == 0 {
 		return span, nil
 	}
+	// With this member's hashes in the bucket, no replay onto another host's copy would pass. The others step in.
+	if readStatus(u.statusFolder(u.folder)).Reason == reason.BackupOfOutvotedMember {
+		return span, nil
+	}
 	store, err := offsite.Open(settings)
 	if err != nil {
 		return span, err

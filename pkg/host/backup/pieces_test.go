@@ -1,12 +1,14 @@
 package backup
 
 import (
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/internal/journal"
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 func TestAHostLeavesOneSlotToOthersBeforeItMakesAGapInTheBucket(t *testing.T) {
@@ -20,6 +22,21 @@ func TestAHostLeavesOneSlotToOthersBeforeItMakesAGapInTheBucket(t *testing.T) {
 	} {
 		if slot = slot.Add(offsite.Slot); !slices.Equal(u.next(step.has, slot), step.want) {
 			t.Errorf("slot %d does not get %+v", i, step.want)
+		}
+	}
+}
+
+// R16.8. The settings have no endpoint, so an attempt fails.
+func TestAMemberWithWrongDataLeavesTheBucketsJournalToTheOthers(t *testing.T) {
+	j := newJournaled(t)
+	write(t, filepath.Join(j.keeper.Kubernetes, resourcesFolder, offsite.HostDirectory, offsite.Bucket), "backups")
+	u := &journalUploader{Config: j.keeper.Config, folder: j.Directory}
+	for last, attempts := range map[reason.Reason]bool{reason.BackupsCurrent: true, reason.BackupFailed: true, reason.BackupOfOutvotedMember: false} {
+		if err := u.updateStatus(t.Context(), u.folder, func(s *Status) { s.Reason = last }); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := u.upload(t.Context(), j.Now); (err != nil) != attempts {
+			t.Errorf("after %s: %v", last, err)
 		}
 	}
 }
