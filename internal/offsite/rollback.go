@@ -18,6 +18,8 @@ const (
 	Off = "off"
 	// Drill is a Destination that no Secret has, so a cluster that is restored with it uploads nothing.
 	Drill = "drill"
+	// Unknown is no Secret's Destination either. A restore records it if it has two, and cannot tell which was in use.
+	Unknown = "unknown"
 )
 
 // ErrRolledBack is why a host with the key RolledBack uploads nothing.

@@ -14,11 +14,14 @@ import (
 func (r *restoring) recordOffsite(ctx context.Context, endpoint string) error {
 	const namespace = names.EtcdNamespace
 	// Settings that cannot be read make no copies either.
-	settings, _ := offsite.ReadSettings(r.Fetch.Settings)
-	if settings.Destination() == offsite.Off {
-		settings, _ = offsite.ReadSettings(filepath.Join(r.resources(), offsite.HostDirectory))
+	given, _ := offsite.ReadSettings(r.Fetch.Settings)
+	own, _ := offsite.ReadSettings(filepath.Join(r.resources(), offsite.HostDirectory))
+	destination, needed := own.Destination(), path.Join("namespaces", namespace)
+	if other := given.Destination(); destination == offsite.Off {
+		destination = other
+	} else if other != offsite.Off && other != destination {
+		destination = offsite.Unknown
 	}
-	destination, needed := settings.Destination(), path.Join("namespaces", namespace)
 	if destination == offsite.Off {
 		if r.data.Cluster == 0 {
 			// The host may be new, and then does not know whether copies were off.

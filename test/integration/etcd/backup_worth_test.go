@@ -100,4 +100,10 @@ func TestARestoreRecordsWhereOffsiteCopiesWent(t *testing.T) {
 	settings := offsite.Settings{offsite.Bucket: "backups", offsite.Recipients: "age1new", offsite.SigningKey: "key"}
 	s3.WriteSettings(t, filepath.Join(filepath.Dir(h.folder), offsite.HostDirectory), settings)
 	records(settings.Destination())
+	// Either the host's settings or those that were kept outside may be the older ones.
+	config.Fetch.Settings = s3.WriteSettings(t, t.TempDir(), settings)
+	records(settings.Destination())
+	settings[offsite.Recipients] = "age1leaked"
+	config.Fetch.Settings = s3.WriteSettings(t, t.TempDir(), settings)
+	records(offsite.Unknown)
 }
