@@ -158,7 +158,8 @@ func (r *recovery) noteLive(k keyspace.Key, o *object) {
 	case live != nil && live.isTerminating():
 		r.note("WARNING: these are still Terminating, which no update can undo. Once they are gone, run this command again", r.name(k))
 	case live != nil && special[k.Type].retained != nil && live.GetUID() != o.GetUID():
-		r.note("WARNING: new ones have these names. To get the old data back, delete the new ones first", r.name(k))
+		r.note("WARNING: new ones have these names, so the old ones cannot be created. "+
+			"Delete a new one only if the old data was retained, and it does not use that data already", r.name(k))
 	case live != nil && r.removed[k]:
 		r.note("WARNING: these exist, and `oc create` leaves them as they are. To replace one, recover it by its name", r.name(k))
 	case k.Namespace != "" && r.isGone(namespace) && !r.removed[namespace] && !r.needed[namespace]:

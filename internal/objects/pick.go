@@ -65,13 +65,15 @@ func (u Undo) pick(ctx context.Context, t *timeline) (p picked, err error) {
 // the first since u.Since.
 func (u Undo) inRange(waves []*wave) (taken []*removal) {
 	var previous *wave
+	unfinished := map[keyspace.Key]bool{}
 	for _, w := range waves {
 		if len(w.notable()) == 0 || previous != nil && w.run != previous.run && w.first <= previous.last {
 			continue
 		}
 		for _, r := range w.removals {
-			if u.First <= r.root && r.root <= u.Last && isOf(r.Key, u.Namespace) {
-				taken, previous = append(taken, r), w
+			// A deletion that outlasts a gap is found again in the next backup.
+			if u.First <= r.root && r.root <= u.Last && isOf(r.Key, u.Namespace) && !(w.time.IsZero() && unfinished[r.Key]) {
+				taken, previous, unfinished[r.Key] = append(taken, r), w, !r.gone
 			}
 		}
 	}
