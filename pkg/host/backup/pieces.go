@@ -27,6 +27,19 @@ type journalUploader struct {
 	searched time.Time
 	// yielded is the slot of the last piece that this host could not continue.
 	yielded time.Time
+	// outvoted is when the status last said that the member differs from the majority.
+	outvoted time.Time
+}
+
+// isOutvoted holds until the next backup succeeds. An attempt that only waits replaces the Reason too.
+func (u *journalUploader) isOutvoted() bool {
+	s := readStatus(u.statusFolder(u.folder))
+	if s.Reason == reason.BackupOfOutvotedMember {
+		u.outvoted = u.Now()
+	} else if s.Newest != nil && s.Newest.Time.After(u.outvoted) {
+		u.outvoted = time.Time{}
+	}
+	return !u.outvoted.IsZero()
 }
 
 func (u *journalUploader) run(ctx context.Context) {
@@ -72,7 +85,7 @@ func (u *journalUploader) upload(ctx context.Context, slot time.Time) (span jour
 		return span, nil
 	}
 	// With this member's hashes in the bucket, no replay onto another host's copy would pass. The others step in.
-	if readStatus(u.statusFolder(u.folder)).Reason == reason.BackupOfOutvotedMember {
+	if u.isOutvoted() {
 		return span, nil
 	}
 	store, err := offsite.Open(settings)

@@ -31,12 +31,15 @@ func TestAMemberWithWrongDataLeavesTheBucketsJournalToTheOthers(t *testing.T) {
 	j := newJournaled(t)
 	write(t, filepath.Join(j.keeper.Kubernetes, resourcesFolder, offsite.HostDirectory, offsite.Bucket), "backups")
 	u := &journalUploader{Config: j.keeper.Config, folder: j.Directory}
-	for last, attempts := range map[reason.Reason]bool{reason.BackupsCurrent: true, reason.BackupFailed: true, reason.BackupOfOutvotedMember: false} {
+	for i, last := range []reason.Reason{reason.BackupFailed, reason.BackupOfOutvotedMember, reason.BackupFailed, reason.BackupsCurrent} {
+		if j.Pass(1); last == reason.BackupsCurrent {
+			j.BackUp()
+		}
 		if err := u.updateStatus(t.Context(), u.folder, func(s *Status) { s.Reason = last }); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := u.upload(t.Context(), j.Now); (err != nil) != attempts {
-			t.Errorf("after %s: %v", last, err)
+		if _, err := u.upload(t.Context(), j.Now); (err == nil) != (i == 1 || i == 2) {
+			t.Errorf("step %d, after %s: %v", i, last, err)
 		}
 	}
 }
