@@ -1575,7 +1575,7 @@ var Entries = []Entry{
 	{Reason: OffsiteSettingsRolledBack, Rule: R16_7, Group: "Backups",
 		Message: "off-site copies have stopped, because a restore has rolled back the etcd-offsite Secret: {other}",
 		Unblock: "make the Secret what it was before the restore, or accept it as it is with " +
-			"`oc delete configmap etcd-offsite-before-restore -n openshift-etcd`"},
+			"`oc delete configmap etcd-offsite-before-restore -n openshift-etcd`; after a restore with other --settings than the host's, only that helps"},
 	{Reason: RequestUnderWay, Rule: R16_4, Group: "Backups",
 		Message: "a pod is taking the backup",
 		Unblock: Nothing},
