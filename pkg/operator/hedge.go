@@ -50,6 +50,8 @@ func (h *hedge) see(s *facts.Snapshot) {
 	}
 }
 
+func (h *hedge) isOn() bool { return h.on.Load() || h.starting.Load() }
+
 // wrap returns a copy of cc whose clients use the hedge.
 func (h *hedge) wrap(cc *controllercmd.ControllerContext) *controllercmd.ControllerContext {
 	wrapped := *cc
@@ -77,8 +79,9 @@ func mayBeRepeated(r *http.Request) bool {
 }
 
 // RoundTrip returns the first answer. It gives up no attempt before that, since the API server may only be slow.
+// Requests hang before a pass finds the cause, so those that were sent while the hedge was off are repeated too.
 func (t hedgedTransport) RoundTrip(request *http.Request) (*http.Response, error) {
-	if !t.hedge.on.Load() && !t.hedge.starting.Load() || !mayBeRepeated(request) {
+	if !mayBeRepeated(request) {
 		return t.next.RoundTrip(request)
 	}
 	if request.Body != nil {
@@ -91,7 +94,7 @@ func (t hedgedTransport) RoundTrip(request *http.Request) (*http.Response, error
 	first := make(chan answer)
 	answered, end := context.WithCancel(context.Background())
 	defer end()
-	repeats := int32(0)
+	repeats, on := int32(0), t.hedge.isOn()
 	defer func() { t.hedge.repeats.Add(-repeats) }()
 	for {
 		ctx, cancel := context.WithCancel(request.Context())
@@ -125,7 +128,8 @@ func (t hedgedTransport) RoundTrip(request *http.Request) (*http.Response, error
 			case a := <-first:
 				return a.response, a.err
 			case <-time.After(hedgeInterval):
-				repeat = repeats+1 < maxAttempts && t.hedge.repeats.Load() < maxRepeats
+				on = on || t.hedge.isOn()
+				repeat = on && repeats+1 < maxAttempts && t.hedge.repeats.Load() < maxRepeats
 			}
 		}
 		repeats++

@@ -37,6 +37,8 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 	for name, test := range map[string]struct {
 		method, path, query, content string
 		dead                         bool
+		// seenAfter is when a pass finds the voter that hangs.
+		seenAfter time.Duration
 		// others is how many repeats of other requests are in flight.
 		others   int32
 		takes    []time.Duration
@@ -47,6 +49,7 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 		"an update":              {method: "PUT", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
 		"an apply":               {method: "PATCH", content: "application/apply-patch+yaml", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
 		"the conditions":         {method: "PATCH", path: "etcds/cluster/status", content: "application/merge-patch+json", takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
+		"sent before that pass":  {method: "GET", seenAfter: time.Second, takes: twoHang, want: 4 * hedgeInterval, attempts: 3},
 		"another merge patch":    {method: "PATCH", content: "application/merge-patch+json", takes: twoHang, want: timeout, attempts: 1},
 		"the API server is slow": {method: "GET", takes: []time.Duration{time.Second}, want: time.Second, attempts: 3},
 		"all hang":               {method: "GET", takes: []time.Duration{hangs}, want: timeout, attempts: maxAttempts},
@@ -63,7 +66,8 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 				s.Members[2].Version = ""
 			}
 			h.repeats.Store(test.others)
-			h.see(&s)
+			time.AfterFunc(test.seenAfter, func() { h.see(&s) })
+			synctest.Wait()
 			ctx, cancel := context.WithTimeout(t.Context(), timeout)
 			defer cancel()
 			request, err := http.NewRequestWithContext(ctx, test.method, "https://api.invalid/"+test.path+"?"+test.query, strings.NewReader("body"))
