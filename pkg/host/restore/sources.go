@@ -12,6 +12,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/internal/backupfile"
 	"github.com/openshift/cluster-etcd-operator/internal/journal"
+	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
@@ -42,6 +43,10 @@ func (r *restoring) findSources(ctx context.Context) error {
 		}
 	}
 	bucket, err := r.Fetch.BucketFor(r.Backup)
+	if bucket == "" && r.Flags["settings"] != "" {
+		// A host may have no settings, but those that were named must exist.
+		_, err = offsite.ReadSettings(r.Fetch.Settings)
+	}
 	// Nothing is later than a cluster that serves.
 	serves := (bucket != "" || r.chooses) && r.list(ctx) != nil
 	if err != nil {

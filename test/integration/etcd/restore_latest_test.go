@@ -95,6 +95,9 @@ func TestLatestTakesTheNewestOfJournalOwnDataAndBucket(t *testing.T) {
 	settings[offsite.SecretAccessKey] = "wrong"
 	own.Fetch.Settings = s3.WriteSettings(t, t.TempDir(), settings)
 	dryRunSays(t, own, "WARNING: it is not known whether the bucket has later data")
+	own.Fetch.Settings = filepath.Join(t.TempDir(), "mistyped")
+	own.Flags = map[string]string{"settings": own.Fetch.Settings}
+	dryRunSays(t, own, "WARNING: it is not known whether the bucket has later data: read the off-site settings")
 	c.restores(t, h, latest, 30)
 }
 
