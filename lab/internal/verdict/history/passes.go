@@ -40,6 +40,9 @@ type Pass struct {
 	// that the lab keeps running come first, then one for each other operator. Number
 	// counts the passes of a process from 1.
 	Process, Number int `json:"-"`
+	// Overtaken: a pass that began later was recorded before it. That one is of a second operator pod, which shares the
+	// record, whatever Process says.
+	Overtaken bool `json:"-"`
 
 	Snapshot   PassSnapshot
 	Membership MembershipDecision
@@ -328,6 +331,9 @@ func (r *Recording) takePass(line []byte, operator string) {
 		return
 	}
 	pass.At, pass.Operator = pass.Snapshot.ObservedAt.Sub(r.Start.Began), operator
+	if last := len(r.Passes) - 1; last >= 0 {
+		pass.Overtaken = r.Passes[last].Operator == operator && r.Passes[last].At > pass.At
+	}
 	r.Passes = append(r.Passes, pass)
 }
 

@@ -141,6 +141,19 @@ func TestARestartBeginsAnew(t *testing.T) {
 	}
 }
 
+func TestAPassThatIsRecordedAfterALaterOneWasOvertaken(t *testing.T) {
+	r := recorded(t, func(*Writer) {}, func(began time.Time) string {
+		return passLine(began, time.Second) + passLine(began, 7*time.Second) + passLine(began, 2*time.Second) + passLine(began, 12*time.Second)
+	})
+	var got []bool
+	for _, p := range r.Passes {
+		got = append(got, p.Overtaken)
+	}
+	if diff := cmp.Diff([]bool{false, true, false, false}, got); diff != "" {
+		t.Errorf("overtaken (-want +got):\n%s", diff)
+	}
+}
+
 func TestEveryOperatorHasARecordOfItsOwn(t *testing.T) {
 	folder := t.TempDir()
 	w, err := Create(folder, Start{})

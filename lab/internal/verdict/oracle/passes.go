@@ -134,7 +134,7 @@ func runsUnasked(f facts.Facts, name string) bool {
 func (j *judge) observedBy(pass history.Pass) time.Duration {
 	next := slices.IndexFunc(j.Passes, func(p history.Pass) bool { return p.Process == pass.Process && p.At > pass.At })
 	endIfRunningFrom := func(from time.Duration) time.Duration {
-		if next < 0 {
+		if next < 0 || pass.Overtaken {
 			return from + longestObservation
 		}
 		return min(max(j.Passes[next].At+seenBefore, from+seenAfter), from+longestObservation)

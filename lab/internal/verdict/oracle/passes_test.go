@@ -39,16 +39,18 @@ func TestWhenAPassHasObserved(t *testing.T) {
 	for name, test := range map[string]struct {
 		step        string
 		next, until time.Duration
+		overtaken   bool
 	}{
-		"the operator's host is paused":         {"pause mb", 31 * second, 30*second + seenAfter},
-		"another host is paused":                {"pause mb", 11 * second, 10*second + seenAfter},
-		"it waits for etcd until the next pass": {"partition mb", 20 * second, 21 * second},
-		"it does not wait past its timeouts":    {"terminate mb", 31 * second, 10*second + longestObservation},
+		"the operator's host is paused":         {"pause mb", 31 * second, 30*second + seenAfter, false},
+		"another host is paused":                {"pause mb", 11 * second, 10*second + seenAfter, false},
+		"it waits for etcd until the next pass": {"partition mb", 20 * second, 21 * second, false},
+		"it does not wait past its timeouts":    {"terminate mb", 31 * second, 10*second + longestObservation, false},
+		"the next pass is another operator's":   {"partition mb", 15 * second, 10*second + longestObservation, true},
 	} {
 		j := &judge{Recording: history.Recording{
 			Steps:     []history.Step{{Name: test.step, From: 9 * second, To: 9 * second}},
 			Intervals: []history.Interval{{From: 9 * second, To: 30 * second, What: history.HostDown, Subject: "mb"}},
-			Passes:    []history.Pass{{At: 10 * second}, {At: test.next}},
+			Passes:    []history.Pass{{At: 10 * second, Overtaken: test.overtaken}, {At: test.next}},
 		}}
 		if until := j.observedBy(j.Passes[0]); until != test.until {
 			t.Errorf("%s: the pass has observed by %s, want %s", name, until, test.until)
