@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	configv1 "github.com/openshift/api/config/v1"
+	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -117,6 +118,19 @@ func (c *conversion) convertEndpoints() {
 		}
 		c.s.Endpoints = append(c.s.Endpoints, addr)
 	}
+}
+
+// machineAddresses leaves out network ports that are not in use. The bare-metal provider lists each port of a host, with
+// an empty address or a link-local one that has the port's name as its zone. No member can have those.
+func (c *conversion) machineAddresses(m *machinev1beta1.Machine) (parsed []netip.Addr, unreadable bool) {
+	all := slices.Clone(m.Status.Addresses)
+	for i, a := range all {
+		if addr, _ := netip.ParseAddr(a.Address); a.Address == "" || addr.Zone() != "" && addr.IsLinkLocalUnicast() {
+			// It stays in the list, so that errors have the right index.
+			all[i].Type = ""
+		}
+	}
+	return c.addresses("Machine "+m.Name, all)
 }
 
 // addresses parses the InternalIPs; what cannot be parsed is reported and left out, and then unreadable is true.

@@ -46,7 +46,7 @@ func (c *conversion) convertMachine(from *machinev1beta1.Machine) facts.Machine 
 		ClusterAPI: from.Status.AuthoritativeAPI == machinev1beta1.MachineAuthorityClusterAPI,
 		Migrating:  from.Status.AuthoritativeAPI == machinev1beta1.MachineAuthorityMigrating,
 	}
-	m.Addresses, m.AddressUnreadable = c.addresses("Machine "+from.Name, from.Status.Addresses)
+	m.Addresses, m.AddressUnreadable = c.machineAddresses(from)
 	if from.DeletionTimestamp != nil {
 		m.DeletionTimestamp = from.DeletionTimestamp.UTC()
 	}

@@ -164,7 +164,7 @@ func (c *conversion) claimAddresses() {
 		byNodes.add(c.addresses("Node "+n.Name, n.Status.Addresses))
 	}
 	for _, m := range slices.Concat(c.Objects.Machines.Items, c.Objects.OtherMachines.Items, c.Objects.clusterAPIMachines()) {
-		byMachines.add(c.addresses("Machine "+m.Name, m.Status.Addresses))
+		byMachines.add(c.machineAddresses(&m))
 	}
 	allNodes := !byNodes.unreadable && c.allNodesKnown()
 	allMachines := c.s.MachineAPI.Fails() ||

@@ -208,6 +208,9 @@ func TestAnAddressIsNobodysOnlyIfAllListsSaySo(t *testing.T) {
 			unreadable.Status.Addresses[0].Address = "?"
 			o.OtherMachines = Listed([]machinev1beta1.Machine{*unreadable, machine("z", "Running", "")})
 		}, facts.Unknown},
+		"another machine has unused ports": {func(o *Objects) {
+			o.OtherMachines = Listed([]machinev1beta1.Machine{withUnusedPorts(machine("z", "Running", ""))})
+		}, facts.False},
 		"nodes of the control plane were not read":          {func(o *Objects) { o.Nodes = List[corev1.Node]{} }, facts.Unknown},
 		"other nodes were not read":                         {func(o *Objects) { o.OtherNodes = List[corev1.Node]{} }, facts.Unknown},
 		"other machines were not read":                      {func(o *Objects) { o.OtherMachines = List[machinev1beta1.Machine]{} }, facts.Unknown},
@@ -487,6 +490,22 @@ func TestADesiredNumberThatCanNoLongerBeReadStaysInForce(t *testing.T) {
 	s, problems := Snapshot(Pass{Objects: Objects{Etcd: etcdSpec(`{"controlPlane":{"replicas":-1}}`, "")}}, memory)
 	if s.Desired.Replicas != 5 || len(problems) != 1 {
 		t.Errorf("desired %+v, problems %v", s.Desired, problems)
+	}
+}
+
+// withUnusedPorts adds what the bare-metal provider lists for network ports without a lease.
+func withUnusedPorts(m machinev1beta1.Machine) machinev1beta1.Machine {
+	m.Status.Addresses = append(m.Status.Addresses,
+		corev1.NodeAddress{Type: corev1.NodeInternalIP}, corev1.NodeAddress{Type: corev1.NodeInternalIP, Address: "fe80::5054:ff:fe12:3456%eno2"})
+	return m
+}
+
+func TestUnusedPortsOfAMachineAreNoFault(t *testing.T) {
+	m := machine("m", "Running", "n")
+	m.Status.Addresses = []corev1.NodeAddress{{Type: corev1.NodeInternalIP, Address: "192.0.2.1"}}
+	s, problems := Snapshot(Pass{Objects: Objects{Machines: Listed([]machinev1beta1.Machine{withUnusedPorts(m)})}}, ElapsedMemory())
+	if got := s.Machines[0]; len(problems) > 0 || got.AddressUnreadable || len(got.Addresses) != 1 {
+		t.Errorf("got %+v and %v", got, problems)
 	}
 }
 

@@ -67,7 +67,7 @@ func MayBeMachineOf(m *machinev1beta1.Machine, node *facts.Node) bool {
 	if m.Status.NodeRef != nil {
 		return m.Status.NodeRef.Name == string(node.Name)
 	}
-	addresses, _ := new(conversion).addresses("Machine "+m.Name, m.Status.Addresses)
+	addresses, _ := new(conversion).machineAddresses(m)
 	return facts.Share(addresses, node.Addresses)
 }
 
