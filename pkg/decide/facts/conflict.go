@@ -6,15 +6,10 @@ const SeveralMachines = "several Machines claim its address or its Node"
 // conflict says why the name and the address of a member do not identify one host; it is empty if they do (rule R3). node is
 // where the member's address leads.
 func (v *View) conflict(m *Member, node NodeName) string {
-	taken := false
 	for _, other := range v.SortedMembers {
-		if other.ID == m.ID || other.Name == "" {
-			continue
-		}
-		if other.Name == m.Name {
+		if other.ID != m.ID && other.Name != "" && other.Name == m.Name {
 			return "members " + min(m.ID, other.ID).String() + " and " + max(m.ID, other.ID).String() + " have the same name"
 		}
-		taken = taken || other.Name == string(node)
 	}
 	// A replacement may get the address of a lost host, whose Node keeps listing it.
 	var first *Node
@@ -27,8 +22,8 @@ func (v *View) conflict(m *Member, node NodeName) string {
 		}
 		first = n
 	}
-	at, named := v.Node(node), v.Node(NodeName(m.Name))
-	if m.Name == "" || string(node) == m.Name || at == nil || !Share(at.Addresses, m.PeerAddresses) {
+	at, named, taken := v.Node(node), v.Node(NodeName(m.Name)), v.namesAnother(node, m)
+	if m.Name == "" || string(node) == m.Name || at == nil || !taken && !Share(at.Addresses, m.PeerAddresses) {
 		return ""
 	}
 	// The address has moved to another host, as a virtual IP does, or a stale Node lists it too. It is certain only that a

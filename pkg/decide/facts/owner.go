@@ -80,7 +80,8 @@ func (v *View) resolveOwner(m *Member) Owner {
 const maxClaimsWithoutHeap = 4
 
 // claims returns the Machines that could own m. A name counts as a claim if no Machine claims by address. It also counts for a
-// Machine that has no address left: only its nodeRef still shows which member it had.
+// Machine that has no address left: only its nodeRef still shows which member it had. So it is if its Node is gone, and the
+// other claims are outdated: the Machine's Node lacks the address, and has a member of its own.
 func (v *View) claims(m *Member, into []*Machine) []*Machine {
 	for _, machine := range v.SortedMachines {
 		if v.claimsByAddress(machine, m) {
@@ -91,12 +92,21 @@ func (v *View) claims(m *Member, into []*Machine) []*Machine {
 	if m.Name == "" {
 		return into
 	}
+	allOutdated := byAddress == Count(into, func(c *Machine) bool {
+		node := v.nodeOf(c)
+		return node != nil && !node.AddressUnreadable && !Share(node.Addresses, m.PeerAddresses) && v.namesAnother(node.Name, m)
+	})
 	for _, machine := range v.SortedMachines {
-		if string(machine.NodeRef) == m.Name && (byAddress == 0 || !v.HasAddress(machine)) {
+		if string(machine.NodeRef) == m.Name && (byAddress == 0 || !v.HasAddress(machine) || allOutdated && v.nodeOf(machine) == nil) {
 			into = append(into, machine)
 		}
 	}
 	return into
+}
+
+// namesAnother reports whether another member than m has the name of a node.
+func (v *View) namesAnother(node NodeName, m *Member) bool {
+	return node != "" && slices.ContainsFunc(v.SortedMembers, func(o *HostedMember) bool { return o.ID != m.ID && o.Name == string(node) })
 }
 
 func (v *View) claimsByAddress(machine *Machine, m *Member) bool {

@@ -180,6 +180,14 @@ func TestOwner(t *testing.T) {
 			edits(peers(a, d.Address()), world.NewMachine(d)), found("machine-d", "node-a"),
 		},
 		{
+			"the name counts when the node is gone, and only another voter's machine still lists the address",
+			edits(world.NodeGone(a), machineAddresses(a, d.Address()), machineAddresses(b, a.Address())), found("machine-a", "node-a").whose(facts.False),
+		},
+		{
+			"if the machine is gone too, that does not put the member on the other voter's node",
+			edits(world.NodeGone(a), world.MachineGone(a), machineAddresses(b, a.Address())), ambiguous,
+		},
+		{
 			"the empty name of a member that has not started is no nodeRef",
 			edits(name(a, ""), world.MachineGone(a), world.NodeGone(a), world.NewMachine(d), machineAddresses(d)), nobody,
 		},
