@@ -194,6 +194,9 @@ func TestTheFirstLineIsTheCause(t *testing.T) {
 		}}, CannotTell, "", `"3 members"`},
 
 		{"what fills it", []edit{stock, full, func(e *world) { e.ObjectCounts = []ObjectCount{{"file", "events", 9, 0}} }}, Down, "AlarmRaised", "beginning with events"},
+		{"full, and a host is lost", []edit{full, down(2, day)}, Down, "AlarmRaised MemberDown", "lost for good, remove its member"},
+		{"an alarm that only a health check names", []edit{says(0, "Active Alarm(s): NOSPACE"), dies(2, noSpace)}, Down,
+			"AlarmRaised DiskFull >MemberDown >CrashLoop", "`ssh core@m2 sudo df"},
 		{"the leader last", []edit{size(5<<30, 1<<30)}, AtRisk, "DatabaseFragmented",
 			"2.2:2379 etcdctl defrag --command-timeout=10m`, then `oc rsh -n openshift-etcd -c etcdctl etcd-m0 env ETCDCTL_ENDPOINTS=https://192.0.2.0:2379 etcdctl"},
 		{"not while one is down", []edit{size(5<<30, 1<<30), down(2, day)}, AtRisk, "MemberDown DatabaseFragmented", "wait until m2"},
@@ -203,6 +206,7 @@ func TestTheFirstLineIsTheCause(t *testing.T) {
 		{"logs: nothing", []edit{onlyLogs}, CannotTell, "", ""},
 		{"logs: a crash", []edit{dies(2, noSpace), onlyLogs}, AtRisk, "DiskFull", "`sudo df"},
 		{"logs: an alarm", []edit{warns(0, "failed to apply request: etcdserver: mvcc: database space exceeded", 0, 1, 0, 0), onlyLogs}, Down, "AlarmRaised", ""},
+		{"logs: hashes differ", []edit{warns(0, "found different hash values from remote peer", 0, 1, 0, 0)}, AtRisk, "HashesDiffer", "#members-hold-different-data"},
 		{"logs: starts without an exit", []edit{logged(Restart, 5, 0, 0), onlyLogs}, AtRisk, "Restarted", "OOM kills"},
 		{"logs: collected hours apart", []edit{logged(SlowSync, 5, day, second), func(e *world) { e.Logs[1].To = now.Add(-day) }, onlyLogs},
 			AtRisk, "SlowDisk", ""},

@@ -13,6 +13,7 @@ import (
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
 	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
@@ -406,6 +407,10 @@ func (c *cluster) plannedWork(node string) string {
 	}
 	n := c.node(node)
 	if n != nil && n.Spec.Unschedulable && (c.Upgrading || n.Annotations[machineConfig+"state"] == "Working") {
+		// Without a pod, only the cordon shows how long the member may have been away.
+		if c.awaySince(node).IsZero() && !c.within(restartTimeout, cordonedAt(n)) {
+			return ""
+		}
 		return "its node is being updated"
 	}
 	// A pod that never came back does not show how long it has been away.
@@ -418,6 +423,12 @@ func (c *cluster) plannedWork(node string) string {
 		}
 	}
 	return ""
+}
+
+// cordonedAt is zero if that is not recorded.
+func cordonedAt(n *corev1.Node) time.Time {
+	cordon := facts.First(n.Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeUnschedulable })
+	return cmp.Or(cordon.TimeAdded, &metav1.Time{}).Time
 }
 
 // rolloutStuck reports whether the operator has been Progressing for longer than the restarts of all members may take.

@@ -10,6 +10,8 @@ import (
 
 const readKubeletLog = "read the kubelet's log: `{host} journalctl -u kubelet -n 200`"
 
+const differentData = "troubleshooting.md#members-hold-different-data"
+
 var plainURL = regexp.MustCompile(`^(https?://)?[\w.:\[\]-]+$`)
 
 // urlArgument returns a URL for a command that a user may paste, or a placeholder if a shell would obey any of it.
@@ -53,6 +55,7 @@ func (c *cluster) fill(remedy, node string) string {
 	return strings.NewReplacer(
 		"{host}", c.onHost(node), "{members}", c.against(nil, "etcdctl member list -w table"),
 		"{repair}", c.manual("troubleshooting.md#a-member-is-down", replaceMember),
+		"{different data}", c.manual(differentData, replaceMember),
 		"{certificates}", c.manual("certificates.md", "etcd certificates"),
 	).Replace(remedy)
 }
@@ -63,7 +66,7 @@ func (c *cluster) onHost(node string) string {
 	switch {
 	case c.HostFiles:
 		return "sudo"
-	case c.notReady(node) != nil || c.nodeGone(node) || c.lostQuorum() || len(c.Alarms) > 0:
+	case c.notReady(node) != nil || c.nodeGone(node) || c.lostQuorum() || len(c.quorumLostInLogs()) > 0 || len(alarms(c)) > 0:
 		return "ssh core@" + argument(node) + " sudo"
 	}
 	return "oc debug node/" + argument(node) + " -- chroot /host"

@@ -129,6 +129,12 @@ func updating(i int) edit {
 	return func(e *world) { e.Upgrading, e.Nodes[i].Spec.Unschedulable = true, true }
 }
 
+func cordoned(i int, since time.Duration) edit {
+	return func(e *world) {
+		e.Nodes[i].Spec.Taints = []corev1.Taint{{Key: corev1.TaintNodeUnschedulable, TimeAdded: new(ago(since))}}
+	}
+}
+
 func installing(e *world) {
 	e.Etcd.Status.NodeStatuses = []operatorv1.NodeStatus{{NodeName: "m1", CurrentRevision: 7, TargetRevision: 8}}
 }
@@ -345,6 +351,8 @@ func TestVerdicts(t *testing.T) {
 		{"upgrade: reboot", []edit{updating(1), down(1, minute), notReady(1, minute), logged(Election, 6, 0, 0), reports("NodeControllerDegraded", "True", minute)},
 			Healthy, MemberRestarting, "2 of 3 voting members answer; m1 is away"},
 		{"upgrade: host stays away", []edit{updating(1), down(1, time.Hour), notReady(1, time.Hour)}, AtRisk, "MemberDown", ""},
+		{"upgrade: no pod yet", []edit{updating(1), cordoned(1, minute), down(1, minute), noPod(1)}, Healthy, MemberRestarting, "being updated"},
+		{"upgrade: no pod for days", []edit{updating(1), cordoned(1, 3*day), down(1, minute), noPod(1)}, AtRisk, "MemberDown", ""},
 		{"upgrade: another member fails", []edit{updating(1), down(2, minute)}, AtRisk, "MemberDown", "m2"},
 		{"upgrade: lasting condition", []edit{updating(1), reports("NodeControllerDegraded", "True", time.Hour)}, AtRisk, "EtcdCondition", ""},
 		{"rollout", []edit{installing, down(1, minute)}, Healthy, MemberRestarting, "revision 8"},

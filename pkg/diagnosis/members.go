@@ -162,9 +162,13 @@ func (c *cluster) alarm(kind string, owners []uint64, evidence []Citation) Findi
 	return f
 }
 
+// compareHashes asks for a revision that all members have. By default each hashes up to its own, so any write makes them differ.
+const compareHashes = "sh -c 'etcdctl endpoint hashkv --cluster --command-timeout=1m " +
+	"--rev $(etcdctl endpoint status --cluster -w fields | grep Revision | cut -d: -f2 | sort -n | head -1)'"
+
 func (c *cluster) repairData() string {
-	return "back up every member, compare them with " + c.against(nil, "etcdctl endpoint hashkv --cluster") + ", and see " +
-		c.manual("troubleshooting.md#members-hold-different-data", replaceMember) + c.caution()
+	return "back up every member, compare them with " + c.against(nil, compareHashes) + ", and see " +
+		c.manual(differentData, replaceMember) + c.caution()
 }
 
 // CountQuorum is countQuorum for a pass of the operator, which has no evidence besides its probes.

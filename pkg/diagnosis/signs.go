@@ -53,7 +53,7 @@ var signs = []sign{
 	{"MemberRemoved", atExit, "its member was removed from the cluster", newData,
 		"permanently removed|data-dir used by this member must be removed"},
 	{"ClusterIDMismatch", ongoing, "members belong to different etcd clusters (split brain)", joinSides, "cluster id mismatch"},
-	{"HashesDiffer", once, "the members' data differs", "back up every member, and see {repair}",
+	{"HashesDiffer", once, "the members' data differs", "back up every member, and see {different data}",
 		"hash mismatch|mismatched hashes|, peer revision |different hash values|data inconsistency|checkinitialhashkv failed|hashes must match"},
 	{"DataLost", atExit, "its data is missing, or older than what the cluster knows of it", newData,
 		"is out of range [lastindex|already been bootstrapped|state.commit|datadir has been destroyed"},

@@ -53,10 +53,16 @@ func (c *cluster) cleanUp() string {
 
 func (c *cluster) endNoSpace() string {
 	steps := "compact, without which nothing is freed: " + c.against(nil, compact) + ". Then " + c.defragment() + ". Last, run " + c.against(nil, disarm)
-	if c.Stock {
-		return c.cleanUp() + ". Then " + steps
+	first := c.cleanUp()
+	if away := c.voters(fails); c.listed && len(away) == 1 && len(c.voters(answers)) >= max(2, facts.Quorum(len(c.voters()))) {
+		// Replacing its Machine takes writes, and nothing is defragmented while a voter is away.
+		first += ". If the host of " + away[0].name + " is lost for good, remove its member with " +
+			c.against(nil, "etcdctl member remove "+hex(away[0].ID)) + ", and run `explain` again"
 	}
-	return c.cleanUp() + ". The hosts then recover by themselves: see docs/alerts.md#etcddatabasequotalowspace. If they do not, " + steps
+	if c.Stock {
+		return first + ". Then " + steps
+	}
+	return first + ". The hosts then recover by themselves: see docs/alerts.md#etcddatabasequotalowspace. If they do not, " + steps
 }
 
 // mostObjects is a clause that names the largest kind of objects; empty if that is not known.

@@ -102,8 +102,7 @@ func (c *cluster) waits() (all []Wait) {
 	}
 	for i, n := range c.Nodes {
 		if _, deleting := c.machineOf(n.Name); !deleting {
-			cordon := facts.First(n.Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeUnschedulable })
-			add(n.Name, c.followUpdate(&c.Nodes[i]), ptr.Deref(cordon.TimeAdded, metav1.Time{}).Time, restartTimeout)
+			add(n.Name, c.followUpdate(&c.Nodes[i]), cordonedAt(&n), restartTimeout)
 		}
 	}
 	for _, m := range c.voters(fails) {
