@@ -93,6 +93,12 @@ func TestAlarmsAreKeptEvenIfTheListIsNoJSON(t *testing.T) {
 	}
 }
 
+func TestATableWithOneCellALineIsNoMemberList(t *testing.T) {
+	if got := PlainMemberList([]byte("ID\nPEER ADDRS\nCLIENT ADDRS\n8e9e05c52164694d\n")); len(got) > 0 {
+		t.Errorf("got %+v", got)
+	}
+}
+
 func TestHealthWithoutJSON(t *testing.T) {
 	got, err := Health([]byte(retrying + "https://a:2379 is healthy: successfully committed proposal: took = 2.9s\n" +
 		"https://b:2379 is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE \nError: unhealthy cluster\n"))

@@ -26,7 +26,7 @@ func tableRows(output []byte, column string) (all []map[string]string) {
 		}
 		if slices.Contains(cells, "ENDPOINT") || slices.Contains(cells, "PEER ADDRS") {
 			head, earlier = cells, len(all)
-		} else if len(cells) == len(head) && slices.Contains(head, column) {
+		} else if len(cells) > 1 && len(cells) == len(head) && slices.Contains(head, column) {
 			// A long cell continues in the next line, whose first cell is empty.
 			if cells[1] != "" || len(all) == 0 {
 				switch i := slices.IndexFunc(all, func(row map[string]string) bool { return row[head[1]] == cells[1] }); {

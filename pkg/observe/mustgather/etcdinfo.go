@@ -1,6 +1,7 @@
 package mustgather
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 
@@ -59,6 +60,11 @@ func (g *gathering) info(part string, parse func([]byte) error) bool {
 	for i, file := range g.items[part] {
 		err := parse(file.text)
 		if err == nil {
+			for _, other := range g.items[part][i+1:] {
+				if !bytes.Equal(other.text, file.text) {
+					g.passedOver = append(g.passedOver, other.file)
+				}
+			}
 			return true
 		}
 		if g.layout != hosts || i == len(g.items[part])-1 {

@@ -155,6 +155,9 @@ func (g *gathering) notRead() []string {
 	if slices.Sort(others); len(others) > 0 {
 		all = append(all, keyspace.Some(slices.Compact(others), 8)+" (found, but not read)")
 	}
+	if slices.Sort(g.passedOver); len(g.passedOver) > 0 {
+		all = append(all, keyspace.Some(slices.Compact(g.passedOver), 8)+" (only the first answer to each command of etcdctl is read)")
+	}
 	for _, part := range []string{objectCounts, metrics, csrs, pools, events, controllerLogs} {
 		if g.files[part] > 0 && g.problems[part] != "" {
 			all = append(all, part+" ("+g.problems[part]+")")

@@ -55,6 +55,16 @@ func TestEachSourceSaysWhereItIsAndWhyItWasNotRead(t *testing.T) {
 	}
 }
 
+func TestASecondAnswerOfEtcdctlIsNamed(t *testing.T) {
+	const well = "https://a:2379 is healthy: successfully committed proposal: took = 9ms\n"
+	g := must(mustgather.ReadFS(memory(tree{
+		"health-1.txt": well, "health-2.txt": "https://a:2379 is unhealthy: failed to commit proposal: context deadline exceeded\n", "health-3.txt": well,
+	})))
+	if got := strings.Join(g.Evidence.Unread, "; "); !strings.HasPrefix(got, "health-2.txt (only the first") {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestAllLogsOfAMemberAreCountedTogether(t *testing.T) {
 	g := with(tree{
 		logsOfA + "/current.insecure.log":                                                slowSync,

@@ -86,6 +86,8 @@ type gathering struct {
 	cleaned, masked bool
 	warnings        []Warning
 	damage          []error
+	// passedOver are files with another answer of etcdctl than the one that was read.
+	passedOver []string
 }
 
 // item is the JSON of an object, or of a file of etcd_info.
