@@ -92,3 +92,17 @@ func TestANodeNameThatWasUsedAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestARunContinuesWithAMachineThatWasMadeByHand(t *testing.T) {
+	for age, continues := range map[time.Duration]bool{time.Minute: true, 1000 * time.Hour: false} {
+		s := world.New(world.MemberGone(world.A), world.MachineGone(world.A), world.NodeGone(world.A), world.NewMachine(world.D))
+		now := reading{Gathered: &mustgather.Gathered{At: world.Epoch}, view: facts.NewView(&s)}
+		now.Objects.Machines.Items = []machinev1beta1.Machine{{ObjectMeta: metav1.ObjectMeta{
+			Name: "machine-d", CreationTimestamp: metav1.NewTime(world.Epoch.Add(-age)),
+			Labels: map[string]string{"machine.openshift.io/cluster-api-machine-role": "master"},
+		}}}
+		if old, _, why := now.find("node-a"); old != "" || (why == "") != continues {
+			t.Errorf("with a Machine that is %s old: got %q and %q", age, old, why)
+		}
+	}
+}

@@ -137,6 +137,7 @@ func operatorIsAway(g *mustgather.Gathered, away *explain.Away) string {
 // or is being replaced; fresh is then its copy, if it has one.
 func (now *reading) find(name string) (old string, fresh facts.MachineName, why string) {
 	var found, nodes []string
+	joining := false
 	machines, ages := now.Objects.ControlPlaneMachines(), now.ages()
 	for _, m := range machines {
 		nodes = append(nodes, cmp.Or(nodeOf(&m), m.Name))
@@ -146,7 +147,9 @@ func (now *reading) find(name string) (old string, fresh facts.MachineName, why 
 		votes := slices.ContainsFunc(now.view.SortedMembers, func(h *facts.HostedMember) bool {
 			return !h.Learner && h.Machine != nil && h.Machine.Name == machine
 		})
-		underWay := replaces && (named(machines, formerMachine) != nil || !votes && ages[machine] < replacement.SpareAge)
+		isNew := !votes && ages[machine] < replacement.SpareAge
+		joining = joining || isNew && m.DeletionTimestamp == nil
+		underWay := replaces && (named(machines, formerMachine) != nil || isNew)
 		if m.Name == name || nodeOf(&m) == name && !underWay {
 			found = append(found, m.Name)
 		} else if replaces {
@@ -165,8 +168,8 @@ func (now *reading) find(name string) (old string, fresh facts.MachineName, why 
 		return "", "", name + " is not a control-plane node; to replace a worker, delete its Machine"
 	case node != nil && node.Present.Holds():
 		return "", "", "node " + name + " has no Machine; see docs/replace-machine.md#if-the-old-host-is-dead"
-	case now.setCreates().Holds() && now.view.Voters < now.view.Desired.Replicas:
-		// The Machine of a dead host goes before the new member joins, and the set's Machine does not name it.
+	case now.view.Voters < now.view.Desired.Replicas && (joining || now.setCreates().Holds()):
+		// The Machine of a dead host goes before the new member joins. One from the set, or made by hand, does not name it.
 		return "", "", ""
 	}
 	return "", "", fmt.Sprintf("there is no control-plane node or Machine %s; the nodes are %s", name, strings.Join(nodes, ", "))
