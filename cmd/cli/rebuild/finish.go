@@ -27,6 +27,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 )
 
 const (
@@ -89,6 +90,9 @@ func (f *finishing) try(ctx context.Context) error {
 	if len(d.Refusal) > 0 {
 		return refusal{fmt.Errorf("nothing was changed: %w", asError(d.Refusal))}
 	}
+	if err := f.checkRole(ctx); err != nil {
+		return err
+	}
 	if seen.revision > f.Highest {
 		// The host's clock may have chosen it, and the next rebuild must go higher (rule R17.2).
 		f.Highest = seen.revision
@@ -138,6 +142,16 @@ func (f *finishing) try(ctx context.Context) error {
 		return fmt.Errorf("the kubelet of %s has not reported Ready yet", f.node)
 	}
 	return nil
+}
+
+// checkRole refuses the name of a worker. Its kubelet runs, so it would pass for the first host's.
+func (f *finishing) checkRole(ctx context.Context) error {
+	node, err := f.core.Nodes().Get(ctx, f.node, metav1.GetOptions{})
+	if _, old := f.Nodes[f.node]; err != nil || old || observe.IsControlPlaneNode(node.Labels) {
+		return unlessAbsent(err)
+	}
+	return refusal{fmt.Errorf("nothing was changed: %s is a worker; give the name of the host that you restored on. "+
+		"If that host has taken the worker's name, run `oc delete node %[1]s` first", f.node)}
 }
 
 func asError(why []reason.Finding) (err error) {

@@ -47,6 +47,7 @@ func TestFinishOnAHostWithAnOldName(t *testing.T) {
 			"etcd-members":               `{"metadata":{"resourceVersion":"` + membersWritten + `"},"data":{"1":"{\"name\":\"c\"}"}}`,
 			"kube-system":                `{"metadata":{"uid":"ours"}}`,
 			"approval":                   `{}`,
+			"w":                          `{"metadata":{"labels":{"node-role.kubernetes.io/worker":""}}}`,
 		}
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if answer, has := answers[path.Base(r.URL.Path)]; has {
@@ -65,6 +66,9 @@ func TestFinishOnAHostWithAnOldName(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		var out strings.Builder
+		if err := Finish(ctx, &rest.Config{Host: server.URL}, directory, "w", &out); !strings.Contains(fmt.Sprint(err), "w is a worker") {
+			t.Fatalf("with a worker's name: got %q, %v", out.String(), err)
+		}
 		if err := Finish(ctx, &rest.Config{Host: server.URL}, directory, "a", &out); err != nil || out.String() != want {
 			t.Errorf("with members of revision %s: got %q, %v", membersWritten, out.String(), err)
 		}
