@@ -242,6 +242,18 @@ func TestTheFirstLineIsTheCause(t *testing.T) {
 	}
 }
 
+func TestAFullDatabaseIsNoReasonToRemoveAMemberThatLives(t *testing.T) {
+	full := func(e *world) { e.Alarms = []Alarm{{MemberID: 0xa0, Kind: "NOSPACE"}} }
+	for name, edits := range map[string][]edit{
+		"it reports its status": {full, says(2, "context deadline exceeded")},
+		"its node reboots":      {full, updating(2), down(2, time.Minute)},
+	} {
+		if text := fmt.Sprintf("%+v", *healthy(edits...).diagnose()); strings.Contains(text, "member remove") || !strings.Contains(text, "wait until m2") {
+			t.Errorf("%s: got %s", name, text)
+		}
+	}
+}
+
 func TestTheTablesNameOnlyCodesThatExist(t *testing.T) {
 	codes := strings.Fields(ofOneMember)
 	for cause, symptoms := range explains {

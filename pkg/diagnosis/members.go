@@ -157,18 +157,15 @@ func (c *cluster) alarm(kind string, owners []uint64, evidence []Citation) Findi
 		f.Message, f.Evidence = words("; ", f.Message, c.mostObjects()), append(f.Evidence, c.citeObjects()...)
 		f.Remedy, f.defragments = c.endNoSpace()+c.caution(), true
 	default:
-		f.Remedy = c.repairData() + ". Once the member that differs is out of the cluster, run " + c.against(nil, disarm)
+		// Each member hashes up to its own revision, so hashes can be compared only while the alarm stops all writes.
+		f.Remedy = "compare the members with " + c.against(nil, "etcdctl endpoint hashkv --cluster --command-timeout=1m") + ", " +
+			c.repairData() + ". Once the member that differs is out of the cluster, run " + c.against(nil, disarm)
 	}
 	return f
 }
 
-// compareHashes asks for a revision that all members have. By default each hashes up to its own, so any write makes them differ.
-const compareHashes = "sh -c 'etcdctl endpoint hashkv --cluster --command-timeout=1m " +
-	"--rev $(etcdctl endpoint status --cluster -w fields | grep Revision | cut -d: -f2 | sort -n | head -1)'"
-
 func (c *cluster) repairData() string {
-	return "back up every member, compare them with " + c.against(nil, compareHashes) + ", and see " +
-		c.manual(differentData, replaceMember) + c.caution()
+	return "back up every member, and see " + c.manual(differentData, replaceMember) + c.caution()
 }
 
 // CountQuorum is countQuorum for a pass of the operator, which has no evidence besides its probes.

@@ -54,15 +54,28 @@ func (c *cluster) cleanUp() string {
 func (c *cluster) endNoSpace() string {
 	steps := "compact, without which nothing is freed: " + c.against(nil, compact) + ". Then " + c.defragment() + ". Last, run " + c.against(nil, disarm)
 	first := c.cleanUp()
-	if away := c.voters(fails); c.listed && len(away) == 1 && len(c.voters(answers)) >= max(2, facts.Quorum(len(c.voters()))) {
+	if m := c.maybeLostVoter(); m != nil {
 		// Replacing its Machine takes writes, and nothing is defragmented while a voter is away.
-		first += ". If the host of " + away[0].name + " is lost for good, remove its member with " +
-			c.against(nil, "etcdctl member remove "+hex(away[0].ID)) + ", and run `explain` again"
+		first += ". If the host of " + m.name + " is lost for good, remove its member with " +
+			c.against(nil, "etcdctl member remove "+hex(m.ID)) + ", and run `explain` again"
 	}
 	if c.Stock {
 		return first + ". Then " + steps
 	}
 	return first + ". The hosts then recover by themselves: see docs/alerts.md#etcddatabasequotalowspace. If they do not, " + steps
+}
+
+// maybeLostVoter returns the only voter that fails, if it gives no sign of life, no planned work explains that, and the others
+// have quorum. Its Node does not tell: a full etcd cannot record that it is NotReady.
+func (c *cluster) maybeLostVoter() *member {
+	away := c.voters(fails)
+	if !c.listed || len(away) != 1 || len(c.voters(answers)) < max(2, facts.Quorum(len(c.voters()))) {
+		return nil
+	}
+	if _, deleting := c.machineOf(away[0].node); away[0].status != nil || !deleting && c.plannedWork(away[0].node) != "" {
+		return nil
+	}
+	return away[0]
 }
 
 // mostObjects is a clause that names the largest kind of objects; empty if that is not known.

@@ -167,10 +167,24 @@ func (c *cluster) idOf(h *host) facts.MemberID {
 	return 0
 }
 
+// overfill succeeds once the database is full.
+const overfill = "head -c 100000 /dev/zero | tr '\\0' x | etcdctl put filling 2>&1 | grep 'database space exceeded'"
+
+func TestTheRemedyForAFullDatabaseWorksBesideALostHost(t *testing.T) {
+	t.Parallel()
+	c := startTalking(t, fmt.Sprint("--quota-backend-bytes=", smallQuota))
+	c.follower(t).process.Kill()
+	c.do(t, overfill)
+	removal, _, _ := strings.Cut(c.diagnosed(t, diagnosis.AlarmRaised+" MemberDown").Remedy, "and run `explain` again")
+	c.follow(t, removal, nothing)
+	c.follow(t, c.diagnosed(t, diagnosis.AlarmRaised).Remedy, func() { c.do(t, "etcdctl del filling") })
+	c.do(t, "etcdctl put small value")
+}
+
 func TestTheRemediesForAFullDatabaseWork(t *testing.T) {
 	t.Parallel()
 	c := startTalking(t, fmt.Sprint("--quota-backend-bytes=", smallQuota))
-	c.do(t, "head -c 100000 /dev/zero | tr '\\0' x | etcdctl put filling 2>&1 | grep 'database space exceeded'")
+	c.do(t, overfill)
 	c.follow(t, c.diagnosed(t, diagnosis.AlarmRaised).Remedy, func() { c.do(t, "etcdctl del filling") })
 	c.diagnosed(t, "")
 	c.do(t, "etcdctl put small value")
