@@ -94,15 +94,20 @@ func TestANodeNameThatWasUsedAgain(t *testing.T) {
 }
 
 func TestARunContinuesWithAMachineThatWasMadeByHand(t *testing.T) {
-	for age, continues := range map[time.Duration]bool{time.Minute: true, 1000 * time.Hour: false} {
+	for _, test := range []struct {
+		age       time.Duration
+		replaces  string
+		continues bool
+	}{{time.Minute, "", true}, {1000 * time.Hour, "", false}, {time.Minute, "machine-x/node-x", false}} {
 		s := world.New(world.MemberGone(world.A), world.MachineGone(world.A), world.NodeGone(world.A), world.NewMachine(world.D))
 		now := reading{Gathered: &mustgather.Gathered{At: world.Epoch}, view: facts.NewView(&s)}
 		now.Objects.Machines.Items = []machinev1beta1.Machine{{ObjectMeta: metav1.ObjectMeta{
-			Name: "machine-d", CreationTimestamp: metav1.NewTime(world.Epoch.Add(-age)),
-			Labels: map[string]string{"machine.openshift.io/cluster-api-machine-role": "master"},
+			Name: "machine-d", CreationTimestamp: metav1.NewTime(world.Epoch.Add(-test.age)),
+			Labels:      map[string]string{"machine.openshift.io/cluster-api-machine-role": "master"},
+			Annotations: map[string]string{replacesAnnotation: test.replaces},
 		}}}
-		if old, _, why := now.find("node-a"); old != "" || (why == "") != continues {
-			t.Errorf("with a Machine that is %s old: got %q and %q", age, old, why)
+		if old, _, why := now.find("node-a"); old != "" || (why == "") != test.continues {
+			t.Errorf("%+v: got %q and %q", test, old, why)
 		}
 	}
 }

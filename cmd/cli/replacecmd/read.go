@@ -76,7 +76,9 @@ func (r *run) decide(ctx context.Context, now *reading) {
 			now.Action = replacement.Refuse
 			return
 		}
-		r.resolved = true
+		if r.resolved = true; r.old == "" && r.fresh == "" {
+			r.print("No node or Machine is named " + r.name + ", but a voter is missing. If you mistyped the name, run the command again.")
+		}
 	}
 	in := replacement.Input{Snapshot: *now.view.Snapshot, New: r.fresh, Age: now.ages()}
 	if m := named(now.Objects.ControlPlaneMachines(), r.old); m != nil && (!r.deleted || m.DeletionTimestamp != nil) {
@@ -148,7 +150,7 @@ func (now *reading) find(name string) (old string, fresh facts.MachineName, why 
 			return !h.Learner && h.Machine != nil && h.Machine.Name == machine
 		})
 		isNew := !votes && ages[machine] < replacement.SpareAge
-		joining = joining || isNew && m.DeletionTimestamp == nil
+		joining = joining || isNew && m.DeletionTimestamp == nil && formerMachine == ""
 		underWay := replaces && (named(machines, formerMachine) != nil || isNew)
 		if m.Name == name || nodeOf(&m) == name && !underWay {
 			found = append(found, m.Name)
