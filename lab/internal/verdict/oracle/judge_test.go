@@ -621,15 +621,33 @@ func TestALearnerThatWasSeenToEndIsNoRestartedVoter(t *testing.T) {
 	}
 }
 
-func TestNoConditionIsExpectedWhileTheScenarioHasTakenQuorumAway(t *testing.T) {
-	for down, want := range map[string]Result{"mb": Broken, "mb mc": Holds} {
-		w := play(stages())
-		w.change(8*second, 21*second, func(f *facts.Facts) { f.EtcdConditions = nil })
-		for _, host := range strings.Fields(down) {
-			w.Intervals = append(w.Intervals, history.Interval{From: 9 * second, To: 21 * second, What: history.HostDown, Subject: host})
+func TestNoWriteIsExpectedWhileTheScenarioHasTakenQuorumAway(t *testing.T) {
+	for _, test := range []struct {
+		down        string
+		until       time.Duration
+		privateEtcd bool
+		want        Result
+	}{
+		{"mb", 44 * second, false, Broken},
+		{"mb mc", 44 * second, false, Holds},
+		{"mb mc", 10 * second, false, Broken},
+		{"mb mc", 44 * second, true, Broken},
+	} {
+		w := play([]stage{{5 * second, "a b c", "a b c", 2}, {40 * second, "a b c", "-a b c d.", 2}})
+		w.change(0, w.End.At, func(f *facts.Facts) { f.EtcdConditions = nil })
+		w.Start.PrivateEtcd = test.privateEtcd
+		for _, host := range strings.Fields(test.down) {
+			w.Intervals = append(w.Intervals, history.Interval{From: 6 * second, To: test.until, What: history.HostDown, Subject: host})
 		}
-		if got := Judge(w.Recording).Claim("a condition names every deleting Machine, with a Reason"); got.Result != want {
-			t.Errorf("%s down: %+v", down, got)
+		verdict := Judge(w.Recording)
+		for _, claim := range []string{
+			"a condition names every deleting Machine, with a Reason",
+			"every live control-plane Machine carries the hook",
+			"the budget counts Machines and voters as it must",
+		} {
+			if got := verdict.Claim(claim); got.Result != test.want {
+				t.Errorf("%+v: %+v", test, got)
+			}
 		}
 	}
 }

@@ -42,6 +42,12 @@ func (j *judge) readOnly(at time.Duration) bool {
 	return slices.ContainsFunc(j.outages, func(o outage) bool { return o.from <= at && at <= o.to })
 }
 
+// writesPrevented reports whether the scenario keeps the operator from writing to the API: it has stopped the operator, or
+// taken away the API server's quorum. Samples then go on, from the API server's cache.
+func (j *judge) writesPrevented(at time.Duration) bool {
+	return j.unled(at) || !j.Start.PrivateEtcd && j.majorityDown(at)
+}
+
 // majorityDown reports whether the scenario keeps so many voters down, or cut off from each other, that none reaches a quorum.
 func (j *judge) majorityDown(at time.Duration) bool {
 	listed := j.sampleAt(at)

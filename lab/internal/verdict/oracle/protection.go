@@ -50,7 +50,7 @@ func (j *judge) hooks() {
 			}
 			key := machineKey(machine)
 			byScenario := j.ever(history.HookStripped, machine.Name, f.MembersAt) || j.ever(history.MachineForced, machine.Name, f.MembersAt)
-			down := j.unled(f.At) || j.Start.ByHand
+			down := j.writesPrevented(f.At) || j.Start.ByHand
 			if bare.observe(key, f.At, !machine.Deleting && !machine.Hooked && !byScenario && !down && f.MachinesAtWork()) {
 				missing = append(missing, faultAt(times(f.At), "%s had none for %s at %s", machine.Name, hookGrace, seconds(f.At)))
 			}
@@ -97,7 +97,7 @@ func (j *judge) guards() {
 	seen := false
 	for _, f := range j.fresh(true) {
 		seen = seen || f.Budget.Exists
-		down := j.unled(f.At)
+		down := j.writesPrevented(f.At)
 		voters, healthy := f.Voters()
 		allowed := 0
 		if f.Budget.Current {

@@ -26,8 +26,7 @@ func (j *judge) waits() {
 	var silent []fault
 	waiting := map[string]bool{}
 	for _, f := range j.fresh(true) {
-		// Without quorum no condition can be written, although the API server may still answer from its cache.
-		down := j.unled(f.At) || j.majorityDown(f.At)
+		down := j.writesPrevented(f.At)
 		for _, m := range f.Machines {
 			if !m.ControlPlane() || !m.Deleting {
 				continue
