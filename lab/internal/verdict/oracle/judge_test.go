@@ -652,6 +652,22 @@ func TestNoWriteIsExpectedWhileTheScenarioHasTakenQuorumAway(t *testing.T) {
 	}
 }
 
+func TestALinkThatIsCutDuringARestartIsNotHeldAgainstIt(t *testing.T) {
+	const during = 11900 * time.Millisecond
+	for _, test := range []struct {
+		cut, unhealthy time.Duration
+		want           Result
+	}{{during, during, Holds}, {5 * second, during, Broken}, {during, 5 * second, Broken}} {
+		w := play(stages())
+		w.rollOut("mb")
+		w.change(test.unhealthy, 20*second, func(f *facts.Facts) { f.Members[2].Healthy = false })
+		w.Intervals = append(w.Intervals, history.Interval{From: test.cut, What: history.LinkCut, Subject: "mc", Peer: "ma"})
+		if got := Judge(w.Recording).Claim("a restart for a new revision leaves a quorum"); got.Result != test.want {
+			t.Errorf("%+v: %+v", test, got)
+		}
+	}
+}
+
 // timeInEvidence finds the times in an evidence.
 var timeInEvidence = regexp.MustCompile(`\b(?:at|from|of|and) (-?\d+\.\d+) s\b`)
 

@@ -132,12 +132,21 @@ func (j *judge) othersAlive(r restart) int {
 		slices.ContainsFunc(r.sample.Members, func(m facts.Member) bool { return j.during(history.HostDown, m.Name, r.sample.At, lossGrace) })
 	alive := 0
 	for _, other := range r.sample.Members {
-		serves := other.Healthy || j.servesClient(other, r.sample.At) || leaderless && r.sample.Process(other.Name).PID != 0
+		serves := other.Healthy || j.servesClient(other, r.sample.At) || j.cutOffDuring(r, other) || leaderless && r.sample.Process(other.Name).PID != 0
 		if other.Voter && other.ID != r.voter.ID && (serves && !j.endedWith(r, other.Name) || j.touched(other.Name, r.sample.At)) {
 			alive++
 		}
 	}
 	return alive
+}
+
+// cutOffDuring reports whether another member was healthy when a restart began, and the scenario has cut a link of it since.
+func (j *judge) cutOffDuring(r restart, other facts.Member) bool {
+	before := j.sampleAt(r.ran).Members
+	return slices.ContainsFunc(before, func(m facts.Member) bool { return m.ID == other.ID && m.Healthy }) &&
+		slices.ContainsFunc(before, func(peer facts.Member) bool {
+			return j.linkCut(other.Name, peer.Name, r.sample.MembersAt) && !j.linkCut(other.Name, peer.Name, r.ran)
+		})
 }
 
 // endedWith reports whether another member had no process while the restarted one had none. If both are
