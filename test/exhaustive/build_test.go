@@ -202,6 +202,9 @@ func (b *builder) host(w *world, i int) {
 		if h.noMachineAddress {
 			m.Addresses = nil
 		}
+		if h.outdatedAddress {
+			m.Addresses = movedAddresses[k]
+		}
 		if h.foreignHook {
 			m.OtherHooks = foreignHook
 		}

@@ -142,11 +142,11 @@ func sharedAddresses() family {
 	var machines []host
 	for _, state := range []machineState{live, deleting} {
 		for _, hook := range []facts.Hook{facts.HookPresent, facts.HookMissing} {
-			for variant := range 4 {
+			for variant := range 5 {
 				for _, node := range []nodeState{nodeReady, nodeNotReady, nodeAbsent, nodeUnread} {
 					h := member(noMember)
 					h.machine, h.hook, h.node, h.pod = state, hook, node, podWaiting
-					h.noNodeRef, h.noMachineAddress = variant%2 == 1, variant/2 == 1
+					h.noNodeRef, h.noMachineAddress, h.outdatedAddress = variant%2 == 1, variant >= 2, variant == 4
 					machines = append(machines, settle(h))
 				}
 			}

@@ -87,8 +87,8 @@ func (w *world) claims(i int) uint8 {
 			claims |= 1 << j
 		}
 	}
-	// The name: when nobody has the address, or for a Machine that has no address left to be known by.
-	if h.role.started() && h.hasNodeRef() && (claims == 0 || w.addressless(i)) {
+	// The name: when nobody has the address, or no Node shows the Machine's address of today.
+	if h.role.started() && h.hasNodeRef() && (claims == 0 || !h.present()) {
 		claims |= 1 << i
 	}
 	return claims
@@ -97,7 +97,7 @@ func (w *world) claims(i int) uint8 {
 // addressless: neither the Machine of host i nor its Node, as far as it was read, has an address.
 func (w *world) addressless(i int) bool {
 	h := &w.hosts[i]
-	return h.noMachineAddress && !(h.hasNodeRef() && h.present())
+	return h.noMachineAddress && !h.outdatedAddress && !(h.hasNodeRef() && h.present())
 }
 
 // nodeOf returns the host on whose Node the member of host i lives, or -1 if that is not known or there is none.

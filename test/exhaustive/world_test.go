@@ -194,6 +194,8 @@ type host struct {
 	guard    guardState
 	revision revisionState
 	api      apiServerState
+	// outdatedAddress: with noMachineAddress, its Machine lists one that nobody has, as on bare metal.
+	outdatedAddress bool
 	// sharesAddressOfFirst: it has the address of host 0 instead of its own.
 	sharesAddressOfFirst bool
 	// namesNodeOfFirst: its Machine names the Node of host 0 instead of its own. For that to be doubted its own address must be

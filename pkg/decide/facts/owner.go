@@ -80,8 +80,8 @@ func (v *View) resolveOwner(m *Member) Owner {
 const maxClaimsWithoutHeap = 4
 
 // claims returns the Machines that could own m. A name counts as a claim if no Machine claims by address. It also counts for a
-// Machine that has no address left: only its nodeRef still shows which member it had. So it is if its Node is gone, and the
-// other claims are outdated: the Machine's Node lacks the address, and has a member of its own.
+// Machine whose addresses are gone, or may be outdated and have no Node to correct them: only its nodeRef still shows which
+// member it had. An address that has moved to the Node of another member is left for conflict to report.
 func (v *View) claims(m *Member, into []*Machine) []*Machine {
 	for _, machine := range v.SortedMachines {
 		if v.claimsByAddress(machine, m) {
@@ -92,12 +92,13 @@ func (v *View) claims(m *Member, into []*Machine) []*Machine {
 	if m.Name == "" {
 		return into
 	}
-	allOutdated := byAddress == Count(into, func(c *Machine) bool {
+	moved := slices.ContainsFunc(into, func(c *Machine) bool {
 		node := v.nodeOf(c)
-		return node != nil && !node.AddressUnreadable && !Share(node.Addresses, m.PeerAddresses) && v.namesAnother(node.Name, m)
+		return node != nil && Share(node.Addresses, m.PeerAddresses) && v.namesAnother(node.Name, m)
 	})
 	for _, machine := range v.SortedMachines {
-		if string(machine.NodeRef) == m.Name && (byAddress == 0 || !v.HasAddress(machine) || allOutdated && v.nodeOf(machine) == nil) {
+		named := string(machine.NodeRef) == m.Name && !slices.Contains(into, machine)
+		if named && (byAddress == 0 || !v.HasAddress(machine) || v.nodeOf(machine) == nil && !moved) {
 			into = append(into, machine)
 		}
 	}

@@ -184,7 +184,22 @@ func TestOwner(t *testing.T) {
 			edits(world.NodeGone(a), machineAddresses(a, d.Address()), machineAddresses(b, a.Address())), found("machine-a", "node-a").whose(facts.False),
 		},
 		{
-			"if the machine is gone too, that does not put the member on the other voter's node",
+			"it counts as well if a replacement that has no node yet lists the address",
+			edits(world.NodeGone(a), machineAddresses(a, d.Address()), world.NewMachine(d), machineAddresses(d, a.Address())),
+			found("machine-a", "node-a").whose(facts.False),
+		},
+		{
+			"it counts as well if the replacement's node has another address, and no member",
+			edits(world.NodeGone(a), machineAddresses(a, d.IPv6()), world.NewNode(d), machineAddresses(d, a.Address())),
+			found("machine-a", "node-a").whose(facts.False),
+		},
+		{
+			"it counts as well if the replacement's node has taken over the address",
+			edits(world.NodeGone(a), machineAddresses(a, d.IPv6()), world.NewNode(d), nodeAddresses(d, a.Address())),
+			found("machine-a", "node-a").whose(facts.False),
+		},
+		{
+			"if the machine is gone too, the member is not put on the node of another voter whose machine lists the address",
 			edits(world.NodeGone(a), world.MachineGone(a), machineAddresses(b, a.Address())), ambiguous,
 		},
 		{
