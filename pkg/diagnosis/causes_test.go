@@ -247,10 +247,14 @@ func TestAFullDatabaseIsNoReasonToRemoveAMemberThatLives(t *testing.T) {
 	for name, edits := range map[string][]edit{
 		"it reports its status": {full, says(2, "context deadline exceeded")},
 		"its node reboots":      {full, updating(2), down(2, time.Minute)},
+		"no status was read":    {full, down(2, time.Hour), func(e *world) { e.Statuses = nil }},
 	} {
 		if text := fmt.Sprintf("%+v", *healthy(edits...).diagnose()); strings.Contains(text, "member remove") || !strings.Contains(text, "wait until m2") {
 			t.Errorf("%s: got %s", name, text)
 		}
+	}
+	if text := fmt.Sprintf("%+v", *healthy(full, down(2, time.Hour)).diagnose()); !strings.Contains(text, "member remove a2") {
+		t.Errorf("beside a lost host: got %s", text)
 	}
 }
 

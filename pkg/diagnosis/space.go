@@ -3,6 +3,7 @@ package diagnosis
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -70,6 +71,10 @@ func (c *cluster) endNoSpace() string {
 func (c *cluster) maybeLostVoter() *member {
 	away := c.voters(fails)
 	if !c.listed || len(away) != 1 || len(c.voters(answers)) < max(2, facts.Quorum(len(c.voters()))) {
+		return nil
+	}
+	if slices.ContainsFunc(c.voters(answers), func(m *member) bool { return m.status == nil }) {
+		// A missing status says nothing unless those of the others were read.
 		return nil
 	}
 	if _, deleting := c.machineOf(away[0].node); away[0].status != nil || !deleting && c.plannedWork(away[0].node) != "" {

@@ -176,6 +176,9 @@ func TestTheRemedyForAFullDatabaseWorksBesideALostHost(t *testing.T) {
 	c.follower(t).process.Kill()
 	c.do(t, overfill)
 	removal, _, _ := strings.Cut(c.diagnosed(t, diagnosis.AlarmRaised+" MemberDown").Remedy, "and run `explain` again")
+	if !strings.Contains(removal, "member remove") {
+		t.Fatalf("the remedy waits for the lost host: %s", removal)
+	}
 	c.follow(t, removal, nothing)
 	c.follow(t, c.diagnosed(t, diagnosis.AlarmRaised).Remedy, func() { c.do(t, "etcdctl del filling") })
 	c.do(t, "etcdctl put small value")
