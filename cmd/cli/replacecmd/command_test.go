@@ -15,6 +15,7 @@ import (
 	"time"
 
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
+	operatorv1 "github.com/openshift/api/operator/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -106,8 +107,13 @@ func TestARunContinuesWithAMachineThatWasMadeByHand(t *testing.T) {
 			Labels:      map[string]string{"machine.openshift.io/cluster-api-machine-role": "master"},
 			Annotations: map[string]string{replacesAnnotation: test.replaces},
 		}}}
-		if old, _, why := now.find("node-a"); old != "" || (why == "") != test.continues {
-			t.Errorf("%+v: got %q and %q", test, old, why)
+		now.Objects.Etcd.Exists, now.Objects.Etcd.Value = facts.True, &operatorv1.Etcd{}
+		now.Objects.Etcd.Value.Status.Conditions = []operatorv1.OperatorCondition{{Type: "ExplanationControllerDegraded"}}
+		var out strings.Builder
+		r := run{out: &out, name: "node-a"}
+		r.decide(t.Context(), &now)
+		if warns := strings.Contains(out.String(), "If you mistyped"); r.old != "" || r.resolved != test.continues || warns != test.continues {
+			t.Errorf("%+v: got %q, %q and %q", test, r.old, now.Why, out.String())
 		}
 	}
 }
