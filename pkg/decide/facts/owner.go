@@ -94,7 +94,7 @@ func (v *View) claims(m *Member, into []*Machine) []*Machine {
 	}
 	moved := slices.ContainsFunc(into, func(c *Machine) bool {
 		node := v.nodeOf(c)
-		return node != nil && Share(node.Addresses, m.PeerAddresses) && v.namesAnother(node.Name, m)
+		return node != nil && (node.AddressUnreadable || Share(node.Addresses, m.PeerAddresses)) && v.namesAnother(node.Name, m)
 	})
 	for _, machine := range v.SortedMachines {
 		named := string(machine.NodeRef) == m.Name && !slices.Contains(into, machine)

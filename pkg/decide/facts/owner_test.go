@@ -199,6 +199,11 @@ func TestOwner(t *testing.T) {
 			found("machine-a", "node-a").whose(facts.False),
 		},
 		{
+			"it does not count if another voter's node may have the address unseen",
+			edits(world.NodeGone(a), machineAddresses(a, d.Address()), machineAddresses(b, a.Address()),
+				world.Node(b, func(n *facts.Node) { n.AddressUnreadable = true })), ambiguous,
+		},
+		{
 			"if the machine is gone too, the member is not put on the node of another voter whose machine lists the address",
 			edits(world.NodeGone(a), world.MachineGone(a), machineAddresses(b, a.Address())), ambiguous,
 		},
