@@ -164,6 +164,11 @@ func (w *walker) deleteGuard() {
 // deleteCertificate has a member get another one, without a restart.
 func (w *walker) deleteCertificate() {
 	secret := object("Secret", "etcd-serving-"+pick(w.random, w.voting()).name)
+	if w.noOperator {
+		// An earlier move may have deleted it, and nobody makes it again.
+		w.step("delete: {object: %s, if-exists: true}", secret)
+		return
+	}
 	w.step("wait: {objects: {secret: %s}, until: 'true'}", secret)
 	w.step("delete: {object: %s}", secret)
 }

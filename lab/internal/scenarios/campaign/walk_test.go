@@ -180,8 +180,8 @@ func (s *state) follow(step scenario.Step) string {
 				delete(s.lost, host)
 			}
 		}
-		if strings.Contains(text, ".hooked") && s.operator != "" {
-			return "a hook is waited for without an operator"
+		if _, certificate := action.Objects["secret"]; (certificate || strings.Contains(text, ".hooked")) && s.operator != "" {
+			return "a hook or a certificate is waited for without an operator"
 		}
 	}
 	return ""
