@@ -34,8 +34,8 @@ var Namespaces = []string{OpenShift, OAuth}
 const (
 	name   = "apiserver"
 	budget = "apiserver-pdb"
-	// unmanaged is the annotation of a Deployment whose operator is down.
-	unmanaged = "lab/unmanaged"
+	// Unmanaged is the annotation of a Deployment, or of kubeapiserver/cluster, whose operator is down.
+	Unmanaged = "lab/unmanaged"
 	specHash  = "operator.openshift.io/spec-hash"
 )
 
@@ -141,7 +141,7 @@ func syncOne(ctx context.Context, kube kubernetes.Interface, namespace string, i
 		if err = applyBeside(ctx, kube, want, files); err == nil {
 			_, err = deployments.Create(ctx, want, metav1.CreateOptions{})
 		}
-	case err != nil, metav1.HasAnnotation(have.ObjectMeta, unmanaged):
+	case err != nil, metav1.HasAnnotation(have.ObjectMeta, Unmanaged):
 	case metav1.HasAnnotation(have.ObjectMeta, corev1.LastAppliedConfigAnnotation):
 		// A scenario plays this operator itself, and may bring a budget. A pod with two could never be evicted.
 		if err = kube.PolicyV1().PodDisruptionBudgets(namespace).Delete(ctx, budget, metav1.DeleteOptions{}); apierrors.IsNotFound(err) {

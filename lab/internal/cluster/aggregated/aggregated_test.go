@@ -47,7 +47,7 @@ func TestPodsRestartForEtcdButNotForANode(t *testing.T) {
 }
 
 func TestAScenarioCanStopOrReplaceAnOperator(t *testing.T) {
-	for annotation, budgets := range map[string]int{unmanaged: 1, corev1.LastAppliedConfigAnnotation: 0} {
+	for annotation, budgets := range map[string]int{Unmanaged: 1, corev1.LastAppliedConfigAnnotation: 0} {
 		kube, second := fake.NewClientset(), first
 		d := synced(t, kube, OAuth, first)
 		d.Annotations[annotation] = ""

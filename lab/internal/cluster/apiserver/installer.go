@@ -14,11 +14,14 @@ import (
 	"github.com/openshift/library-go/pkg/operator/staticpod/controller/revision"
 	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/cluster/aggregated"
 )
 
 // Namespace has the API servers' pods and revisions.
@@ -66,7 +69,7 @@ func StartInstaller(ctx context.Context, config *rest.Config, kube kubernetes.In
 	configMaps := []revision.RevisionResource{{Name: PodConfigMap}, {Name: ConfigConfigMap}, {Name: AuthorityConfigMap}}
 	secrets := []revision.RevisionResource{{Name: ClientSecret}, {Name: EncryptionSecret, Optional: true}}
 	installs := installer.NewInstallerController(name, Namespace, name, configMaps, secrets, []string{"/bin/bash", "-ec", installScript},
-		informers.InformersFor(Namespace), client,
+		informers.InformersFor(Namespace), stoppableClient{client},
 		v1helpers.CachedConfigMapGetter(kube.CoreV1(), informers), v1helpers.CachedSecretGetter(kube.CoreV1(), informers), kube.CoreV1(), recorder).
 		WithInstallerPodMutationFn(func(pod *corev1.Pod, node string, _ *operatorv1.StaticPodOperatorSpec, number int32) error {
 			mountRevision(&pod.Spec, strconv.Itoa(int(number)), configMaps, secrets)
@@ -78,6 +81,25 @@ func StartInstaller(ctx context.Context, config *rest.Config, kube kubernetes.In
 	go installs.Run(ctx, 1)
 	go nodes.Run(ctx, 1)
 	return nil
+}
+
+// stoppableClient makes the installer stand still while the resource has the annotation aggregated.Unmanaged. The CRD
+// refuses that management state.
+type stoppableClient struct {
+	v1helpers.StaticPodOperatorClient
+}
+
+func (c stoppableClient) GetStaticPodOperatorState() (*operatorv1.StaticPodOperatorSpec, *operatorv1.StaticPodOperatorStatus, string, error) {
+	spec, status, version, err := c.StaticPodOperatorClient.GetStaticPodOperatorState()
+	if err != nil {
+		return nil, nil, "", err
+	}
+	meta, err := c.GetObjectMeta()
+	if err == nil && metav1.HasAnnotation(*meta, aggregated.Unmanaged) {
+		spec = spec.DeepCopy()
+		spec.ManagementState = operatorv1.Unmanaged
+	}
+	return spec, status, version, err
 }
 
 // mountRevision gives an installer pod its files as volumes, so that a shell can do its work.

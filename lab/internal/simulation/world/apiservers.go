@@ -102,7 +102,7 @@ func (w *world) rollOutKubeAPIServer() {
 		}),
 		facts.Find(nodes, func(s operatorv1.NodeStatus) bool { return s.CurrentRevision < latest }))
 	switch {
-	case next == nil, resource.Spec.ManagementState == operatorv1.Unmanaged:
+	case next == nil, metav1.HasAnnotation(resource.ObjectMeta, aggregated.Unmanaged):
 	case next.TargetRevision < latest:
 		next.TargetRevision = latest
 	case next.TargetRevision == latest && !sick(*next) && w.after(&resource, next.NodeName, 5*time.Second):

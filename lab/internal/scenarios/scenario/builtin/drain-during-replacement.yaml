@@ -14,7 +14,7 @@ steps:
 # An API server whose next endpoints are unknown keeps the old member, until that is undone below.
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
-    merge: {spec: {managementState: Unmanaged}}
+    merge: {metadata: {annotations: {lab/unmanaged: "true"}}}
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
     subresource: status
@@ -42,7 +42,7 @@ steps:
     apply: {status: {nodeStatuses: [{nodeName: $upgraded, targetRevision: 0}]}}
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: KubeAPIServer, name: cluster}
-    merge: {spec: {managementState: Managed}}
+    merge: {metadata: {annotations: {lab/unmanaged: null}}}
 - reboot: {node: $upgraded, within: 3m}
 - expect:
     that: not hostsMember("$old") and member("master-3").voter
