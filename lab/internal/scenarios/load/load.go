@@ -61,6 +61,9 @@ type Load struct {
 
 	mu     sync.Mutex
 	pinned map[int]string
+	// round is when the next operation is due, and turns how many of that round are taken.
+	round time.Duration
+	turns int
 }
 
 // New returns a load that does nothing yet.
@@ -76,6 +79,7 @@ func (l *Load) Counts() (acknowledged, failed int64) {
 
 // Run makes load until ctx ends; operations that have begun are waited for.
 func (l *Load) Run(ctx context.Context) {
+	l.round = l.settings.Now()
 	var clients sync.WaitGroup
 	for number := range l.settings.Clients {
 		clients.Go(func() { l.client(ctx, number) })
@@ -83,25 +87,35 @@ func (l *Load) Run(ctx context.Context) {
 	clients.Wait()
 }
 
-// client is one client's life: one operation after the other, at its own pace.
+// client is one client's life: one operation after the other.
 func (l *Load) client(ctx context.Context, number int) {
 	c := &client{load: l, number: number, random: l.settings.Random(fmt.Sprintf("client %d", number))}
 	defer c.disconnect()
-	perSecond := float64(l.settings.Writes) / float64(l.settings.Clients) * (1 + readsPerWrite)
-	period := time.Duration(float64(time.Second) / perSecond)
-	due := l.settings.Now()
 	for {
-		// What was missed while waiting for an answer is made up for, up to a second.
-		now := l.settings.Now()
-		due = max(due, now-time.Second)
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(due - now):
+		case <-time.After(l.takeTurn()):
 		}
 		c.operate(ctx)
-		due += period
 	}
+}
+
+// takeTurn returns how long a client waits before its next operation. A round has one for each client, but any client
+// may take it, so the load stays the same while some wait for a slow member.
+func (l *Load) takeTurn() time.Duration {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	// What all have missed while waiting for answers is made up for, up to a second.
+	now := l.settings.Now()
+	l.round = max(l.round, now-time.Second)
+	wait := l.round - now
+	if l.turns++; l.turns == l.settings.Clients {
+		roundsPerSecond := float64(l.settings.Writes) / float64(l.settings.Clients) * (1 + readsPerWrite)
+		l.round += time.Duration(float64(time.Second) / roundsPerSecond)
+		l.turns = 0
+	}
+	return wait
 }
 
 type client struct {
