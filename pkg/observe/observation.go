@@ -14,7 +14,7 @@ type Observation struct {
 	Etcd    Etcd
 	// Endpoints are the client URLs that the member list was asked of.
 	Endpoints []string
-	// Snapshot is what Snapshot made of it; PlannedInstall and HookBackOff are not filled in.
+	// Snapshot is what Snapshot made of it; PlannedInstall and the facts of R4.6 are not filled in.
 	Snapshot facts.Snapshot
 	// Faults are what could not be read, and what was read but could not be turned into facts; each once, in order of
 	// their texts.

@@ -25,7 +25,7 @@ type Pass struct {
 }
 
 // Snapshot returns the facts of a pass, and what in it could not be turned into facts: errors that name object, field
-// and remedy, each once, in no order that depends on the order of lists. PlannedInstall and HookBackOff are left to the
+// and remedy, each once, in no order that depends on the order of lists. PlannedInstall and the facts of R4.6 are left to the
 // caller, since they come from decisions and writes.
 func Snapshot(p Pass, memory *Memory) (facts.Snapshot, []error) {
 	memory.begin()

@@ -271,6 +271,8 @@ type Machine struct {
 	// HookBackOff: somebody strips the hook from this Machine, and the time to write it again has not come
 	// (rule R4.6, from the operator's own record of its writes).
 	HookBackOff bool
+	// HookContested: somebody keeps stripping the hook, and since it was last written it has not stayed for long (rule R4.6).
+	HookContested bool `json:",omitempty"`
 	// ClusterAPI: the authoritative object, from which all other fields come, is in openshift-cluster-api (rule R4.8).
 	ClusterAPI bool `json:",omitempty"`
 	// Migrating: neither API is in charge of the Machine at the moment (rule R4.10).

@@ -341,6 +341,16 @@ var scalingCases = []testCase{
 		world: edits(world.Learner(d), hook(d, facts.HookMissing), backOff(d)),
 		want:  waits(d, reason.WaitingForHook).of("machine-d"),
 	},
+	{
+		name:  "H7 no learner joins between two strips",
+		world: edits(world.Waiting(d), contested(d)),
+		want:  waitsToAdd(d, reason.WaitingForHook).of("machine-d"),
+	},
+	{
+		name:  "H7 no learner is promoted between two strips",
+		world: edits(world.Learner(d), contested(d)),
+		want:  waits(d, reason.WaitingForHook).of("machine-d"),
+	},
 
 	{
 		name:    "A1 nobody joins while a voter restarts",

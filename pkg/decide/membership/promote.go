@@ -131,7 +131,7 @@ func checkMachineHooked(machine *facts.Machine, subject string) reason.Finding {
 		refusal.Reason = reason.MachineDeleting
 	case machine.NodeRef == "":
 		refusal.Reason = reason.MachineHasNoNode
-	case machine.Hook != facts.HookPresent:
+	case machine.Hook != facts.HookPresent || machine.HookContested:
 		refusal.Reason = reason.WaitingForHook
 	case machine.ExcludedFromDrain:
 		refusal.Reason = reason.MachineExcludedFromDrain

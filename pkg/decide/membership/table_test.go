@@ -410,6 +410,10 @@ func hook(h world.Host, hook facts.Hook) world.Edit {
 	return world.Machine(h, func(m *facts.Machine) { m.Hook = hook })
 }
 
+func contested(h world.Host) world.Edit {
+	return world.Machine(h, func(m *facts.Machine) { m.HookContested = true })
+}
+
 func backOff(h world.Host) world.Edit {
 	return world.Machine(h, func(m *facts.Machine) { m.HookBackOff = true })
 }

@@ -841,8 +841,9 @@ var Entries = []Entry{
 		OnClusterAPI: "compare spec.providerID of the Node with that in " +
 			"`oc get machines.cluster.x-k8s.io {other} -n openshift-cluster-api -o yaml`"},
 	{Reason: WaitingForHook, Rule: R5_1, Group: "Membership: promotions and adds that wait",
-		Message: "{subject} cannot become a voter until Machine {other} has the EtcdQuorumOperator deletion hook",
-		Unblock: "wait; the operator adds the hook next; if the hook disappears again, check what else manages that Machine", DegradedAfter: 10 * time.Minute},
+		Message: "{subject} cannot become a voter until Machine {other} has and keeps the EtcdQuorumOperator deletion hook",
+		Unblock: "wait; the operator adds the hook next; if the hook disappears again, check what else manages that Machine: " +
+			"it must then stay for a minute", DegradedAfter: 10 * time.Minute},
 	{Reason: MachineExcludedFromDrain, Rule: R5_1, Group: "Membership: promotions and adds that wait",
 		Message: "{subject} cannot become a voter: Machine {other} is excluded from draining, so the Machine API would ignore the " +
 			"deletion hook",

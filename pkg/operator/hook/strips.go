@@ -23,6 +23,9 @@ const (
 	forgetAfter = 10 * time.Minute
 	// repeated is the number of strips from which on somebody is said to keep doing it. One alone may be a slip.
 	repeated = 2
+	// settleTime is how long the hook must stay after repeated strips before the Machine may get a member or a vote. Each write
+	// starts a pass, which is quicker than any tool. It is shorter than forgetAfter, so a tool that comes seldom blocks nothing.
+	settleTime = time.Minute
 
 	// olderOperator is the manager as which older versions of this operator updated Machines.
 	olderOperator = "cluster-etcd-operator"
@@ -58,11 +61,20 @@ func NewStrips(clock clock.PassiveClock) *Strips {
 	return &Strips{clock: clock, by: map[string]*history{}}
 }
 
-// AddFacts adds to a Snapshot for which Machines it is too early to write the hook again.
+// AddFacts adds to a Snapshot for which Machines it is too early to write the hook again, or to count on it.
 func (s *Strips) AddFacts(seen *facts.Snapshot) {
 	for i := range seen.Machines {
-		seen.Machines[i].HookBackOff = s.backsOff(seen.Machines[i].UID)
+		m := &seen.Machines[i]
+		m.HookBackOff, m.HookContested = s.backsOff(m.UID), s.contested(m.UID)
 	}
+}
+
+// contested reports whether a Machine keeps losing the hook, and the last write has not lasted for settleTime.
+func (s *Strips) contested(uid string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	h := s.by[uid]
+	return h != nil && h.strips >= repeated && s.clock.Since(h.changed) < settleTime
 }
 
 // backsOff reports whether somebody strips the hook from a Machine, and the time to write it again has not come.

@@ -138,6 +138,32 @@ func TestTheEndOfAPauseAsksForOnePass(t *testing.T) {
 	}
 }
 
+func TestAHookThatWasStrippedTwiceCountsAfterAMinute(t *testing.T) {
+	x := newBench(t, operatorv1.Managed)
+	x.live(stripped(a))
+	x.pass(stripped(a))
+	contested := func() bool {
+		seen := facts.Snapshot{Machines: []facts.Machine{{Name: "machine-a", UID: "uid-a"}}}
+		x.strips.AddFacts(&seen)
+		return seen.Machines[0].HookContested
+	}
+	for _, want := range []bool{false, true} {
+		x.strip()
+		x.pass(stripped(a))
+		x.advance(2 * time.Second)
+		x.pass(stripped(a))
+		if contested() != want {
+			t.Fatalf("right after the hook is back, contested is not %t", want)
+		}
+	}
+	if x.advance(59 * time.Second); !contested() {
+		t.Error("the hook counts after 59 s")
+	}
+	if x.advance(time.Second); contested() {
+		t.Error("the hook does not count after a minute")
+	}
+}
+
 func TestThePauseIsThatOfOneMachine(t *testing.T) {
 	x := newBench(t, operatorv1.Managed)
 	x.live(stripped(a))

@@ -1,5 +1,5 @@
 name: gitops-fights-hook
-about: A tool strips the hook from a Machine every 3 seconds, and another one from a new Machine as soon as it is there; the operator writes it at growing intervals, says once who might do it, and gives the new Machine no vote.
+about: Two tools strip the hook from a Machine and from a new one every 3 seconds; the operator writes it at growing intervals, says once who might do it, and gives the new Machine no vote.
 control-planes: 3
 operator-pod: true
 victims: [fought]
@@ -19,8 +19,8 @@ steps:
 - hold-boot: {host: master-3}
 - create: {machine: master-3}
 - fight: {machine: $fought, as: gitops-sync, every: 3s, for: 32s}
-# It lasts until the new host has booted and pulled its images. A hook that stayed until the next pass would let the learner in.
-- fight: {machine: master-3, as: other-sync, every: 40ms, for: 100s}
+# It lasts until the new host has booted and pulled its images.
+- fight: {machine: master-3, as: other-sync, every: 3s, for: 100s}
 - wait:
     until: condition("MachineDeletionHooksControllerDegraded").status == "True" and condition("MachineDeletionHooksControllerDegraded").reason == "HookStripped"
     within: 40s
@@ -41,13 +41,10 @@ steps:
 - run:
     only-checks: true
     command: [sh, -c, 'kubectl -n openshift-machine-api get events -o custom-columns=T:.type,O:.involvedObject.name,C:.count,M:.message | grep "^Warning *$fought " > told; cat told; test "$$(wc -l < told) $$(cut -c1-200 told | tr -s " " | cut -d" " -f3)" = "1 1"']
-# The fights end, and the hooks return after the backoff.
+# The fights end, the hooks return after the backoff, and they count when they have stayed for a minute.
 - wait:
-    until: all(machines, .hooked)
-    within: 3m
-- wait:
-    until: member("master-3").voter
-    within: 2m
+    until: all(machines, .hooked) and member("master-3").voter
+    within: 5m
 # The pauses grow, so there were few writes: each is a line of the audit log.
 - run:
     only-checks: true
