@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"fmt"
 	"net/netip"
 	"net/url"
@@ -329,7 +330,7 @@ func (f Facts) Missing(guards bool) []string {
 		}
 		switch {
 		case !m.Voter:
-			say("%s%s is a learner", m.Name, m.Address)
+			say("%s is a learner", cmp.Or(m.Name, m.Address))
 		case !m.Healthy:
 			say("%s is not healthy: %s", m.Name, m.Problem)
 		case atWork && !machine.Exists:
