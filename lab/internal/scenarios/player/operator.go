@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -18,6 +20,8 @@ import (
 )
 
 var errNoOperator = errors.New("no operator is running")
+
+const operatorNamespace = "openshift-etcd-operator"
 
 // operatorDeadline is how long an operator may take to end or to be started.
 const operatorDeadline = time.Minute
@@ -110,9 +114,21 @@ func (p *Player) awaitOperator(ctx context.Context, runs bool) error {
 	return context.Cause(ctx)
 }
 
+// operatorRunsOn asks the API server's cache, which also answers without quorum.
+func (p *Player) operatorRunsOn(ctx context.Context, node string) bool {
+	if !p.scenario.OperatorPod {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	pods, err := p.client.CoreV1().Pods(operatorNamespace).List(ctx, metav1.ListOptions{ResourceVersion: "0"})
+	return err == nil && slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool {
+		return pod.Spec.NodeName == node && pod.DeletionTimestamp == nil
+	})
+}
+
 // moveOperator has the operator lead on a node. Cordons leave the scheduler no other one.
 func (p *Player) moveOperator(ctx context.Context, node string) error {
-	const namespace = "openshift-etcd-operator"
 	cordonOthers := func(f facts.Facts, cordoned bool) (err error) {
 		for _, other := range f.Nodes {
 			if other.Name != node && other.Cordoned != cordoned {
@@ -124,8 +140,8 @@ func (p *Player) moveOperator(ctx context.Context, node string) error {
 	return p.await(ctx, "the operator leads on "+node, waitDeadline, func(f facts.Facts) (bool, error) {
 		ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 		defer cancel()
-		pods, err := p.client.CoreV1().Pods(namespace).List(ctx, metav1.ListOptions{})
-		leases, unread := p.client.CoordinationV1().Leases(namespace).List(ctx, metav1.ListOptions{})
+		pods, err := p.client.CoreV1().Pods(operatorNamespace).List(ctx, metav1.ListOptions{})
+		leases, unread := p.client.CoordinationV1().Leases(operatorNamespace).List(ctx, metav1.ListOptions{})
 		if err = errors.Join(err, unread); err != nil || len(leases.Items) == 0 {
 			return false, err
 		}
@@ -136,7 +152,7 @@ func (p *Player) moveOperator(ctx context.Context, node string) error {
 				leads := strings.HasPrefix(ptr.Deref(leases.Items[0].Spec.HolderIdentity, ""), pod.Name+"_")
 				return leads, cordonOthers(f, false)
 			default:
-				return false, errors.Join(cordonOthers(f, true), p.client.CoreV1().Pods(namespace).Delete(ctx, pod.Name, metav1.DeleteOptions{}))
+				return false, errors.Join(cordonOthers(f, true), p.client.CoreV1().Pods(operatorNamespace).Delete(ctx, pod.Name, metav1.DeleteOptions{}))
 			}
 		}
 		return false, nil

@@ -123,7 +123,9 @@ func (p *Player) host(background context.Context, act string, step *scenario.Hos
 	harm, undone := faults.Named(act)
 	before, _, _ := p.now()
 	if harm.Effect >= faults.Slow && !undone {
-		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.HostDown, Subject: host})
+		// These two leave the operator's process in place, so recordUsage does not see them.
+		withOperator := (act == "pause" || act == "partition") && p.operatorRunsOn(background, host)
+		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.HostDown, Subject: host, WithOperator: withOperator})
 	}
 	if harm.Link && !undone && !harm.Bearable {
 		p.writer.Interval(history.Interval{From: p.writer.Now(), What: history.LinkCut, Subject: host, Peer: step.Peer})

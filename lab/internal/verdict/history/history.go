@@ -104,6 +104,8 @@ type Interval struct {
 	Subject string `json:"subject,omitempty"`
 	// Peer is the other end of a link.
 	Peer string `json:"peer,omitempty"`
+	// WithOperator: the operator's pod is on the host, and is paused or cut off with it.
+	WithOperator bool `json:"withOperator,omitempty"`
 }
 
 // sameAs reports whether both say the same of the same host, or of the same two hosts in either order.

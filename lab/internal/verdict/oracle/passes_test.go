@@ -35,6 +35,29 @@ func TestALearnerThatWasUpdatedByHandReplacesNoVoter(t *testing.T) {
 	}
 }
 
+func TestNobodyLeadsWhileTheOperatorIsAwayWithItsHost(t *testing.T) {
+	for name, test := range map[string]struct {
+		withOperator bool
+		next         int
+		at           time.Duration
+		want         bool
+	}{
+		"its host is down":           {true, 1, 25 * second, true},
+		"another host is down":       {false, 1, 25 * second, false},
+		"another process took over":  {true, 2, 25 * second, false},
+		"its host is back for a bit": {true, 1, 30*second + restartGrace, true},
+		"its host is back for long":  {true, 1, 31*second + restartGrace, false},
+	} {
+		j := &judge{Recording: history.Recording{
+			Intervals: []history.Interval{{From: 9 * second, To: 30 * second, What: history.HostDown, Subject: "mb", WithOperator: test.withOperator}},
+			Passes:    []history.Pass{{At: 8 * second, Process: 1}, {At: 20 * second, Process: test.next}},
+		}}
+		if got := j.unled(test.at); got != test.want {
+			t.Errorf("%s: unled is %t", name, got)
+		}
+	}
+}
+
 func TestWhenAPassHasObserved(t *testing.T) {
 	for name, test := range map[string]struct {
 		step        string

@@ -65,6 +65,9 @@ func (j *judge) unled(at time.Duration) bool {
 		// Without an API server its lease has ended.
 		return true
 	}
+	if j.awayWithHost(at) {
+		return true
+	}
 	if !j.during(history.OperatorDown, "", at, restartGrace) && !j.during(history.Intercepted, "", at, restartGrace) {
 		return false
 	}
@@ -74,6 +77,21 @@ func (j *judge) unled(at time.Duration) bool {
 		}
 	}
 	return true
+}
+
+// awayWithHost reports whether the operator's host is paused or cut off, or lately was, and no other process has made a pass since.
+func (j *judge) awayWithHost(at time.Duration) bool {
+	leader := func(at time.Duration) int {
+		for _, p := range slices.Backward(j.Passes) {
+			if p.At <= at {
+				return p.Process
+			}
+		}
+		return 0
+	}
+	return slices.ContainsFunc(j.Intervals, func(i history.Interval) bool {
+		return i.WithOperator && i.From <= at && (i.To == 0 || at <= i.To+restartGrace) && leader(at) == leader(i.From)
+	})
 }
 
 // turns: of several operators one decides and acts, and one that leads no more does
