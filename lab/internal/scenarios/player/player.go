@@ -165,7 +165,7 @@ func (p *Player) play(ctx context.Context) error {
 	var around sync.WaitGroup
 	watcher := observer.New(observer.Settings{
 		Client: p.client, Dynamic: p.dynamic, Etcd: p.target.Member, Addresses: p.target.Addresses, Processes: p.target.Processes,
-		Now: p.writer.Now, Sample: p.addSample, Event: p.event, Pod: p.writer.Pod,
+		Now: p.writer.Now, Sample: p.addSample, Event: p.event, Pod: p.writer.Pod, AnswerWithin: time.Duration(p.scenario.AnswerWithin),
 	})
 	around.Go(func() { watcher.Run(watching) })
 	around.Go(func() { p.updateRegularly(watching) })

@@ -82,6 +82,9 @@ type Scenario struct {
 	// MaxWriteGap is the longest time that may pass between two acknowledged
 	// writes; 0 is any.
 	MaxWriteGap Duration `yaml:"max-write-gap"`
+	// AnswerWithin is how long a sample waits for a member before it calls it unhealthy; 600 ms if not given.
+	// From 2 s on, samples are too far apart to prove anything.
+	AnswerWithin Duration `yaml:"answer-within"`
 	// MinVoters is the lowest number of voters allowed, where that is not the
 	// desired number because the scenario kills some.
 	MinVoters int `yaml:"min-voters"`

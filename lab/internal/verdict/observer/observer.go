@@ -37,6 +37,8 @@ type Settings struct {
 	// Addresses of hosts that may have members; those of Nodes and of members that
 	// are seen later are added.
 	Addresses []string
+	// AnswerWithin is how long a healthy member may take to answer; 0 is membersTimeout.
+	AnswerWithin time.Duration
 	// Now counts from the start of the recording.
 	Now func() time.Duration
 	// Sample gets every sample, Event every event, and Pod every pod of etcd and the operator; all must return quickly.
@@ -108,7 +110,7 @@ func (o *Observer) sample(ctx context.Context) facts.Facts {
 	f.Processes = o.processes
 	o.mu.Unlock()
 	f.At = o.settings.Now()
-	limited, cancel := context.WithTimeout(ctx, membersTimeout)
+	limited, cancel := context.WithTimeout(ctx, cmp.Or(o.settings.AnswerWithin, membersTimeout))
 	defer cancel()
 	answers := o.askMembers(limited)
 	f.MembersAt = o.settings.Now()

@@ -8,6 +8,8 @@ data-disks: true
 # A client waits for each answer, and a write takes up to 0.5 s.
 load: {clients: 120, writes: 200}
 max-write-gap: 10s
+# Under this load, 99 of 100 reads take less than 1.3 s, and half of them more than 0.6 s.
+answer-within: 1500ms
 gone: [master-0]
 deadline: 14m
 always:
