@@ -244,6 +244,15 @@ func announces(a alert, i history.Interval) bool {
 	return promised[a.name] > 0 && a.node == i.Subject
 }
 
+// namesCrawlingDisk reports whether an alert is the one for the slow disk that a fault began with. Such a member
+// answers too late for a sample, but it serves, so no alert calls it down.
+func (j *judge) namesCrawlingDisk(a alert, i history.Interval) bool {
+	return a.name == "etcdHighFsyncDurations" && a.node == i.Subject && i.What == history.HostDown && a.to >= i.From &&
+		slices.ContainsFunc(j.Steps, func(s history.Step) bool {
+			return s.Name == "crawl-disk "+i.Subject && s.From <= i.From && i.From <= s.To
+		})
+}
+
 func (j *judge) alertsOfFaults(alerts []alert) (table []Raised) {
 	missed := j.unnoticedOutages(alerts)
 	due := 0
@@ -258,9 +267,10 @@ func (j *judge) alertsOfFaults(alerts []alert) (table []Raised) {
 		what := fmt.Sprintf("%s down for %s from %s on", subject, seconds(cmp.Or(i.To, j.closing())-i.From), seconds(i.From))
 		rows, alerted := len(table), false
 		for _, a := range alerts {
-			if j.explains(i, a) && (a.from >= i.From || promised[a.name] > 0 || announces(a, i)) {
+			disk := j.namesCrawlingDisk(a, i)
+			if disk || j.explains(i, a) && (a.from >= i.From || promised[a.name] > 0 || announces(a, i)) {
 				table = append(table, Raised{what, a.String(), "after " + seconds(max(a.from-i.From, 0))})
-				alerted = alerted || announces(a, i) && a.from <= i.From+alertDue(i)
+				alerted = alerted || (disk || announces(a, i)) && a.from <= i.From+alertDue(i)
 			}
 		}
 		excuse := j.excuse(i)

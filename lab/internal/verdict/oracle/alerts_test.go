@@ -51,6 +51,8 @@ func TestAlertsAreJudgedBesideFaults(t *testing.T) {
 	planned := func(j *judge) {
 		j.Monitoring.Metrics["openshift_etcd:planned_work:last15m"] = []history.Series{ones(nil, 50, 240)}
 	}
+	fsync := raise("etcdHighFsyncDurations", "a", "pending", 75)
+	crawls := func(j *judge) { j.Steps = []history.Step{{Name: "crawl-disk a", From: time.Minute, To: time.Minute}} }
 	outage := func(j *judge) {
 		for _, f := range j.Facts[100:] {
 			f.Members[1].Healthy = false
@@ -65,6 +67,9 @@ func TestAlertsAreJudgedBesideFaults(t *testing.T) {
 		"no alert":                       {nil, Broken, "no alert says so"},
 		"a late alert":                   {edits{raise("etcdMembersDown", "a", "pending", 105)}, Broken, "no alert says so"},
 		"an alert about another node":    {edits{raise("etcdMembersDown", "b", "pending", 70)}, Broken, "no alert says so"},
+		"a slow disk":                    {edits{crawls, fsync}, Holds, "etcdHighFsyncDurations of a is pending after 15.0 s"},
+		"a slow disk without an alert":   {edits{crawls}, Broken, "no alert says so"},
+		"a dead host is called slow":     {edits{fsync}, Broken, "no alert says so"},
 		"an alert that never fires":      {edits{raise("etcdNoLeader", "a", "pending", 70)}, Broken, "for more than 2m"},
 		"a healthy node is blamed":       {edits{down, raise("etcdNoLeader", "b", "firing", 130)}, Broken, "etcdNoLeader of b is firing at"},
 		"an alert about another kind":    {edits{down, full}, Broken, "is firing at 90.0 s"},
