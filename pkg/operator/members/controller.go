@@ -3,13 +3,16 @@ package members
 import (
 	"context"
 	"slices"
+	"time"
 
 	operatorv1 "github.com/openshift/api/operator/v1"
+	"github.com/openshift/library-go/pkg/operator/v1helpers"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/since"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
@@ -20,6 +23,9 @@ const (
 
 	namespace = names.EtcdNamespace
 	configMap = observe.MembersConfigMap
+
+	// electionLimit is how long an election may take: two rounds with the longest timeout of slow hardware, 5 s.
+	electionLimit = 10 * time.Second
 )
 
 type controller struct {
@@ -30,6 +36,8 @@ type controller struct {
 	// installation is what the last such pass says about the bootstrap host.
 	installation []operatorv1.OperatorCondition
 	links        linkReport
+	// unavailable has since when passes have found no quorum.
+	unavailable since.Tracker[string]
 }
 
 // New returns the controller.
@@ -73,6 +81,25 @@ func (c *controller) conditions(p *pass.Pass, degraded, _ []pass.Line) []operato
 	} else {
 		members = unreadConditions(p, c.known, slices.ContainsFunc(own, func(l pass.Line) bool { return l.About == listIsUnknown }))
 	}
+	members[0] = c.outlastElection(p, members[0])
 	return slices.Concat(members, c.installation, c.linkConditions(p),
 		[]operatorv1.OperatorCondition{pass.Condition(Name+"Degraded", own)})
+}
+
+// outlastElection returns the availability to show, given that of this pass. Any change of leader fails the reads that it meets,
+// even a handover of a few milliseconds. So a True that is shown stays until passes have found no quorum for electionLimit
+// (rule R9.3). It may be that of an earlier process: a drain restarts the operator and moves leadership.
+func (c *controller) outlastElection(p *pass.Pass, found operatorv1.OperatorCondition) operatorv1.OperatorCondition {
+	if p.Snapshot.MemberList.Holds() && found.Status == operatorv1.ConditionTrue {
+		c.unavailable.Reset()
+		return found
+	}
+	now := c.Clock.Now()
+	lasted := now.Sub(c.unavailable.Found(available, now))
+	_, status, _, err := c.Client.GetOperatorState()
+	if err != nil || lasted >= electionLimit || !v1helpers.IsOperatorConditionTrue(status.Conditions, available) {
+		return found
+	}
+	shown := v1helpers.FindOperatorCondition(status.Conditions, available)
+	return operatorv1.OperatorCondition{Type: available, Status: shown.Status, Reason: shown.Reason, Message: shown.Message}
 }

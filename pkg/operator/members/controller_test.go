@@ -309,6 +309,30 @@ func TestAProcessThatHasNeverSeenAListKnowsNothing(t *testing.T) {
 	}
 }
 
+func TestAnElectionIsNoLossOfQuorum(t *testing.T) {
+	election := []factstest.Edit{factstest.Member(a, silent), factstest.Member(b, silent), factstest.Member(c, silent)}
+	h := newHarness(t, operatorv1.Managed)
+	after := func(wait time.Duration, want operatorv1.ConditionStatus, edits ...factstest.Edit) {
+		t.Helper()
+		h.clock.SetTime(h.clock.Now().Add(wait))
+		h.mustSee(edits...)
+		if got := h.condition(available); got.Status != want {
+			t.Errorf("got %+v, want %s", got, want)
+		}
+	}
+	after(0, yes)
+	after(time.Minute, yes, election...)
+	after(time.Second, yes)
+	after(time.Minute, yes, election...)
+	h.restart()
+	after(time.Minute, yes, election...)
+	after(9*time.Second, yes, election...)
+	after(time.Second, no, election...)
+	h.restart()
+	after(time.Second, no, election...)
+	after(time.Second, yes)
+}
+
 // One that has no leader may be cut off from others whom only the operator does not reach.
 func TestAQuorumOfEndpointsThatSayTheyCannotServeShowsThatThereIsNoQuorum(t *testing.T) {
 	for name, test := range map[string]struct {
@@ -347,6 +371,11 @@ func TestAQuorumOfEndpointsThatSayTheyCannotServeShowsThatThereIsNoQuorum(t *tes
 					_, err := etcd.Client(t).MemberList(t.Context(), endpoints)
 					p.Faults = []error{errors.New("of something else"), fmt.Errorf("observe: %w", err)}
 				}
+				if err := h.sync(p); err != nil {
+					t.Error(err)
+				}
+				h.want(available, yes, quorate, "3 members are available")
+				h.clock.SetTime(h.clock.Now().Add(electionLimit))
 				if err := h.sync(p); err != nil {
 					t.Error(err)
 				}
