@@ -49,6 +49,7 @@ func (j *judge) origin() {
 		j.assume("nothing about the conditions that OpenShift requires: the first release lacks some")
 	}
 	j.drainsAreNoProgress()
+	j.staysAvailable()
 	j.eventsDoNotRepeat()
 	j.otherEventsDoNotRepeat()
 	j.podsFollowConventions()
@@ -99,6 +100,20 @@ func (j *judge) drainsAreNoProgress() {
 		before = f
 	}
 	j.claim("a drain does not make the ClusterOperator Progressing", "R9.2", faults, fmt.Sprintf("%d times drained at rest", drains))
+}
+
+// staysAvailable leaves out clusters with fewer than three voters, which lose quorum at each restart.
+func (j *judge) staysAvailable() {
+	var faults []fault
+	was := false
+	for _, f := range j.fresh(true) {
+		c := facts.ConditionOf(f.OperatorConditions, "Available")
+		if voters, _ := f.Voters(); was && c.Status != "True" && voters >= 3 && !j.disturbed(f.At, changeSteps...) {
+			faults = append(faults, faultAt(times(f.At), "at %s: %s", seconds(f.At), c.Message))
+		}
+		was = c.Status == "True"
+	}
+	j.claim("the ClusterOperator stays Available without a fault", "R9.3", faults, "")
 }
 
 func cordoned(f facts.Facts) bool {

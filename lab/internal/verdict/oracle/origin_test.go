@@ -22,6 +22,9 @@ func TestTheRulesOfOrigin(t *testing.T) {
 	progressing := func(w *world, from time.Duration) {
 		between(w, from, from+20*second, func(f *facts.Facts) { f.OperatorConditions[0].Status = "True" })
 	}
+	unavailable := func(w *world) {
+		between(w, 60*second, 65*second, func(f *facts.Facts) { f.OperatorConditions[1].Status = "False" })
+	}
 	withoutCondition := func(w *world) {
 		between(w, 0, time.Hour, func(f *facts.Facts) {
 			f.EtcdConditions = slices.DeleteFunc(f.EtcdConditions, func(c facts.Condition) bool { return c.Type == "FSyncControllerDegraded" })
@@ -45,6 +48,8 @@ func TestTheRulesOfOrigin(t *testing.T) {
 		"Progressing before":        {func(w *world) { progressing(w, 15*second) }, ""},
 		"Progressing for a fault":   {func(w *world) { progressing(w, 25*second); w.Intervals = append(w.Intervals, hostDown) }, ""},
 		"Progressing for a change":  {func(w *world) { progressing(w, 25*second); w.Steps[1].Name = "edit Etcd cluster" }, ""},
+		"unavailable":               {unavailable, "the ClusterOperator stays"},
+		"unavailable for a fault":   {func(w *world) { unavailable(w); w.Intervals = append(w.Intervals, hostDown) }, ""},
 		"a missing condition":       {withoutCondition, "the conditions that"},
 		"a condition not due yet":   {func(w *world) { withoutCondition(w); w.Passes = w.Passes[50:] }, ""},
 		"20 events":                 {func(w *world) { repeat(w, operator, 20) }, ""},
@@ -55,12 +60,14 @@ func TestTheRulesOfOrigin(t *testing.T) {
 			w := play([]stage{{100 * second, "a b c", "a b c", 2}})
 			w.Steps = []history.Step{{Name: "wait until", To: 20 * second}, {Name: "reboot ma", From: 20 * second, To: 40 * second}}
 			w.Intervals = []history.Interval{{From: 22 * second, To: 24 * second, What: history.HostDown, Subject: "ma"}}
-			between(w, 0, time.Hour, func(f *facts.Facts) { f.OperatorConditions = []facts.Condition{{Type: "Progressing", Status: "False"}} })
+			between(w, 0, time.Hour, func(f *facts.Facts) {
+				f.OperatorConditions = []facts.Condition{{Type: "Progressing", Status: "False"}, {Type: "Available", Status: "True"}}
+			})
 			between(w, 20*second, 40*second, func(f *facts.Facts) { f.Nodes[0].Cordoned = true })
 			test.change(w)
 			j := &judge{Recording: w.Recording, samples: map[bool][]facts.Facts{}}
 			j.origin()
-			if len(j.claims) != 4 {
+			if len(j.claims) != 5 {
 				t.Fatalf("claims: %+v", j.claims)
 			}
 			for _, c := range j.claims {
