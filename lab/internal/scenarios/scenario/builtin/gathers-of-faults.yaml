@@ -7,6 +7,8 @@ short-lease: true
 # So there is an API server to gather from while etcd has no quorum.
 private-etcd: true
 load: {clients: 4, writes: 200}
+# The steps move leadership twelve times.
+alerts: [etcdHighNumberOfLeaderChanges]
 deadline: 18m
 steps:
 - wait:
@@ -142,7 +144,7 @@ steps:
       status=0
       while read -r gather want; do lab-gather expect "$$want" "$$gather" || status=1; done <<END
       healthy          Healthy
-      degraded         AtRisk ClusterOperatorCondition
+      degraded         AtRisk EtcdCondition
       address-twice    AtRisk DuplicateNodeAddress master-1,stale$$
       kubelet-stopped  AtRisk NodeNotReady master-1$$
       repaired         Healthy
