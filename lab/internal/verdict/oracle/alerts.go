@@ -309,6 +309,11 @@ func (j *judge) alertsWithoutFault(alerts []alert) (table []Raised) {
 			row.Fault = "steps of the scenario"
 		case j.linksByHand(a.from) && slices.Contains(symptoms[history.LinkCut], a.name):
 			row.Fault = "a command that names the peer port"
+		case a.name == "etcdHighNumberOfLeaderChanges" && slices.ContainsFunc(j.Steps, func(s history.Step) bool {
+			return s.From <= a.from && strings.Contains(s.Name, "move-leader")
+		}):
+			// No scenario can count on it: it waits if Prometheus has seen the lab's first rollout.
+			row.Fault = "a command that moves leadership"
 		case j.restored && slices.Contains(symptoms[history.HostDown], a.name):
 			row.Fault = "a restore"
 		case a.name == "etcdMemberCommunicationSlow":

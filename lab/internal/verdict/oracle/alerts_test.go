@@ -53,6 +53,8 @@ func TestAlertsAreJudgedBesideFaults(t *testing.T) {
 	}
 	fsync := raise("etcdHighFsyncDurations", "a", "pending", 75)
 	crawls := func(j *judge) { j.Steps = []history.Step{{Name: "crawl-disk a", From: time.Minute, To: time.Minute}} }
+	changes := raise("etcdHighNumberOfLeaderChanges", "b", "firing", 90)
+	moved := func(j *judge) { j.Steps = []history.Step{{Name: "run etcdctl move-leader 1"}} }
 	outage := func(j *judge) {
 		for _, f := range j.Facts[100:] {
 			f.Members[1].Healthy = false
@@ -73,6 +75,8 @@ func TestAlertsAreJudgedBesideFaults(t *testing.T) {
 		"an alert that never fires":      {edits{raise("etcdNoLeader", "a", "pending", 70)}, Broken, "for more than 2m"},
 		"a healthy node is blamed":       {edits{down, raise("etcdNoLeader", "b", "firing", 130)}, Broken, "etcdNoLeader of b is firing at"},
 		"an alert about another kind":    {edits{down, full}, Broken, "is firing at 90.0 s"},
+		"leader changes without a cause": {edits{down, changes}, Broken, "is firing at 90.0 s"},
+		"leader changes by hand":         {edits{down, changes, moved}, Holds, "moves leadership"},
 		"an expected alert":              {edits{down, full, expected}, Holds, "steps of the scenario"},
 		"an expected one is missing":     {edits{down, expected}, Broken, "the scenario expects etcd"},
 		"a member is never read":         {edits{down, unread(2)}, Broken, "never read b"},

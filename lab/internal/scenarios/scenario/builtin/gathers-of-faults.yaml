@@ -7,8 +7,6 @@ short-lease: true
 # So there is an API server to gather from while etcd has no quorum.
 private-etcd: true
 load: {clients: 4, writes: 200}
-# The steps move leadership twelve times.
-alerts: [etcdHighNumberOfLeaderChanges]
 deadline: 18m
 steps:
 - wait:
