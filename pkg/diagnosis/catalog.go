@@ -3,6 +3,8 @@ package diagnosis
 import (
 	"slices"
 	"strings"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 // Kind describes one code of findings, for the manual.
@@ -24,15 +26,16 @@ var kinds = [][2]string{
 	{"VoterIsLearner", "a listed voter answers as a learner"},
 	{MemberDown, "a voter fails its health check"},
 	{"MembersNotReached", "most voters did not answer etcdctl, but a read proves quorum, and nothing else shows them to be down"},
-	{MemberRestarting, "never: one member is away for up to 30 minutes for a rollout or a node update, or is being defragmented"},
+	{MemberRestarting, "never: one member is away for up to " + timeouts.Text(restartTimeout) + " for a rollout or a node update, or is being defragmented"},
 	{"MemberBehind", "a voter has not applied 5,000 committed entries"},
 	{"LearnerJoining", "never"},
-	{"LearnerStuck", "a learner is older than 30 minutes"},
+	{"LearnerStuck", "a learner is older than " + timeouts.Text(joinTimeout)},
 	{"TooFewMembers", "there are fewer voters than desired"},
 	{"PeerLinkBroken", "the operator reports that [one member cannot connect to another](troubleshooting.md#a-link-between-members-is-broken)"},
 	{memberWeak, "the operator reports that [a member cannot carry the quorum](troubleshooting.md#a-member-cannot-carry-the-quorum)"},
 	{"Crashed", "etcd is down after a fatal line or a termination message that no other code is for"},
-	{"NotRestarted", "etcd's log ends with a shutdown, five minutes or more before the date of its sosreport; or without one 30 minutes before, and the kubelet logs an error"},
+	{"NotRestarted", "etcd's log ends with a shutdown, five minutes or more before the date of its sosreport; or without one " +
+		timeouts.Text(restartTimeout) + " before, and the kubelet logs an error"},
 	{"ContainerWaiting", "a container cannot start, or has been starting for 30 minutes"},
 	{"OOMKilled", "in the last hour, or in the last day after 3 restarts"},
 	{"CrashLoop", "a container keeps crashing"},
@@ -40,7 +43,7 @@ var kinds = [][2]string{
 	{"DatabaseNearlyFull", "at 80% of the quota"},
 	{"DatabaseFragmented", "at 50% of the quota, if 45% of the file is free space"},
 	{"CertificateExpired", "always"},
-	{"CertificateExpiring", "from 30 days before it expires"},
+	{"CertificateExpiring", "from " + timeouts.Text(expiryWarning) + " before it expires"},
 	{"KubeletCertificates", "a control-plane Node is NotReady, and its kubelet's CSR is pending"},
 	{"DuplicateMemberName", "always"},
 	{"DuplicateNodeAddress", "always"},

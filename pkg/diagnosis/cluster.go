@@ -28,6 +28,8 @@ const (
 	recurring = 24 * time.Hour
 	// restartTimeout is how long a planned restart or reboot may keep a member away.
 	restartTimeout = 30 * time.Minute
+	// joinTimeout is how long a node may take to become a voter.
+	joinTimeout = 30 * time.Minute
 )
 
 // cluster is the facts and the evidence, joined for each member.
@@ -306,7 +308,7 @@ func (c *cluster) startedAt(node string) (at time.Time) {
 // excused reports whether the member of a node may fail for now, because of planned work or as a new learner.
 func (c *cluster) excused(node string) bool {
 	m := c.memberOn(node)
-	return c.plannedWork(node) != "" || m != nil && m.Learner && (c.within(restartTimeout, c.learnsSince(m)) || c.followTransfer(node) != nil)
+	return c.plannedWork(node) != "" || m != nil && m.Learner && (c.within(joinTimeout, c.learnsSince(m)) || c.followTransfer(node) != nil)
 }
 
 // voters returns the voting members that are in one of the states, or all of them.

@@ -96,7 +96,7 @@ func votersThatLearn(c *cluster) []Finding {
 			continue
 		}
 		found = append(found, Finding{
-			Code: "VoterIsLearner", Severity: warnIf(!c.changing() || !c.within(restartTimeout, c.learnsSince(m))), Members: []string{m.name},
+			Code: "VoterIsLearner", Severity: warnIf(!c.changing() || !c.within(joinTimeout, c.learnsSince(m))), Members: []string{m.name},
 			Message: "the member list has " + m.name + " as a voter, but it answers as a learner, which serves no client; " +
 				"so the list is in doubt, and the health of " + m.name + " is not known",
 			Evidence: []Citation{c.cite(source, "%s answers as a learner", m.name), c.cite(SourceMemberList, "%s is a voter", m.name)},

@@ -462,7 +462,7 @@ func learners(c *cluster) (found []Finding) {
 		}
 		if w := c.followTransfer(m.node); w != nil {
 			f.Message, f.Remedy = w.String(), w.Remedy
-		} else if from := c.learnsSince(m); !c.within(restartTimeout, from) {
+		} else if from := c.learnsSince(m); !c.within(joinTimeout, from) {
 			f.Code, f.Severity, f.Message = "LearnerStuck", Warning, "learner "+m.name+" has not answered"+since(from)
 			f.Evidence, f.Remedy = append(f.Evidence, c.whyDown(m)...), c.logsOf(m.node, "etcd")
 			if m.state != fails && !c.crashLoops(m.node) {

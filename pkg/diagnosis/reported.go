@@ -8,11 +8,12 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/remedy"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 const (
 	// degradedInertia is how long both operators wait before a Degraded condition makes the ClusterOperator Degraded.
-	degradedInertia = 10 * time.Minute
+	degradedInertia = timeouts.DegradedInertia
 	// A certificate that expires within these is a warning, and critical.
 	expiryWarning, expiryCritical = 30 * 24 * time.Hour, 7 * 24 * time.Hour
 	// maxAlerts bounds the findings about alerts.

@@ -23,8 +23,10 @@ import (
 const (
 	// machineConfig begins the annotations in which the machine config daemon reports on its Node.
 	machineConfig = "machineconfiguration.openshift.io/"
-	// upgradeTimeout is how long an upgrade of the control plane may take. Any other operation has restartTimeout.
+	// upgradeTimeout is how long an upgrade of the control plane may take.
 	upgradeTimeout = 3 * time.Hour
+	// machineTimeout is how long a Machine may take to be deleted, or to get a Node.
+	machineTimeout = 30 * time.Minute
 	upgradeLink    = "upgrade unfinished"
 	fixUpgrade     = "let the upgrade go on, and fix what this reports; see `oc adm upgrade` and `oc get co,mcp`"
 	startOperator  = "get the operator running first"
@@ -97,7 +99,7 @@ func (c *cluster) waits() (all []Wait) {
 			if (m.Hook == facts.HookMissing || m.ExcludedFromDrain) && c.hostsVoter(string(m.NodeRef)) && !c.fails(string(m.NodeRef)) {
 				w.Remedy = "do not speed this up: the Machine still hosts a voter, and no hook protects it. Back up etcd, and add a replacement"
 			}
-			add(string(m.Name), w.behind("Machine "+string(m.Name)+" Deleting").of(machineDeletion), m.DeletionTimestamp, restartTimeout)
+			add(string(m.Name), w.behind("Machine "+string(m.Name)+" Deleting").of(machineDeletion), m.DeletionTimestamp, machineTimeout)
 		}
 	}
 	for i, n := range c.Nodes {
@@ -117,14 +119,14 @@ func (c *cluster) waits() (all []Wait) {
 		case m.Phase == "Failed" && m.NodeRef != "" && !c.fails(string(m.NodeRef)):
 			add(string(m.Name), c.followNewMachine(m, "Machine"), ptr.Deref(c.Machines[string(m.Name)].Status.LastUpdated, metav1.Time{}).Time, 0)
 		case m.NodeRef == "" && !c.machineVotes(m):
-			add(string(m.Name), c.followNewMachine(m, "Machine"), c.Machines[string(m.Name)].CreationTimestamp.Time, restartTimeout)
+			add(string(m.Name), c.followNewMachine(m, "Machine"), c.Machines[string(m.Name)].CreationTimestamp.Time, machineTimeout)
 		}
 	}
 	for _, n := range c.Nodes {
 		// With enough voters, a node may stay a spare.
 		wanted := len(c.voters()) < c.desired() || c.OperatorWaits[Change{Join, n.Name}] != "" || c.notReady(n.Name) != nil || c.followTransfer(n.Name) != nil
 		if c.listed && wanted && !c.hostsVoter(n.Name) && !c.replaced(n.Name) && (!c.Restoring || c.lacksMachine(n) || c.followTransfer(n.Name) != nil) {
-			add(n.Name, c.followJoin(n.Name), c.learnsSince(cmp.Or(c.memberOn(n.Name), &member{node: n.Name})), restartTimeout)
+			add(n.Name, c.followJoin(n.Name), c.learnsSince(cmp.Or(c.memberOn(n.Name), &member{node: n.Name})), joinTimeout)
 		}
 	}
 	add("", c.followRollout(), facts.First(c.conditions, func(k condition) bool { return k.kind == "NodeInstallerProgressing" }).since, restartTimeout)
@@ -440,7 +442,7 @@ func (c *cluster) followTransfer(node string) *Wait {
 	}
 	// Only the operator knows for how long a database has been opening.
 	if progress.Reason == reason.LearnerOpensDatabase && c.OperatorWaits[Change{Open, node}] == "" &&
-		(c.OperatorWaits[Change{Join, node}] != "" || !c.within(restartTimeout, c.learnsSince(m))) {
+		(c.OperatorWaits[Change{Join, node}] != "" || !c.within(joinTimeout, c.learnsSince(m))) {
 		return nil
 	}
 	w := endsAtReason(progress)

@@ -12,6 +12,9 @@ import (
 // transferInterval is how long the figures of a snapshot stand. Each change is a write of the status, which starts a pass.
 const transferInterval = 15 * time.Second
 
+// silentTransferTimeout is how long they stand while the host does not answer.
+const silentTransferTimeout = time.Minute
+
 // ReportedTransfer is the part of a member's line in MembersConfigMap that says how far its snapshot is (rule R5.3).
 type ReportedTransfer struct {
 	Transfer facts.Transfer `json:"transfer,omitzero"`
@@ -54,7 +57,7 @@ func (m *Memory) transfer(member facts.MemberID, host Host) facts.Transfer {
 	now, last := host.Status.Transfer, m.transfers[member]
 	switch age := m.last.Sub(last.at); {
 	case m.clock == nil:
-	case last.Receiving() && (now.Receiving() && age < transferInterval || host.Error != "" && age < facts.CarryWindow):
+	case last.Receiving() && (now.Receiving() && age < transferInterval || host.Error != "" && age < silentTransferTimeout):
 		return last.Transfer
 	default:
 		if now.ReceivedBytes < last.latest {

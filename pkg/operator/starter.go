@@ -33,6 +33,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/clusterapi"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/backup"
@@ -66,7 +67,7 @@ const operandNamespace = names.EtcdNamespace
 
 const (
 	// Degraded shows on the ClusterOperator after this long; its text shows at once (rule R9.2).
-	degradedInertia = 10 * time.Minute
+	degradedInertia = timeouts.DegradedInertia
 	// resync is how often informers that only library-go's controllers use hand out what they hold.
 	resync = 10 * time.Minute
 	// startLimit is how long the first pass waits for the caches.

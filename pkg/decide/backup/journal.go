@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 // The promises of rule R16.8.
@@ -12,13 +13,13 @@ const (
 	// JournalKept is how far back the journal reaches, if there is room.
 	JournalKept = 24 * time.Hour
 	// JournalLag is how far behind etcd the journal may be, on the host and off site.
-	JournalLag = time.Minute
+	JournalLag = timeouts.JournalLag
 	// GapReported is how long after its end a gap is reported.
-	GapReported = time.Hour
+	GapReported = timeouts.GapReported
 	// jointShare is the part of the disk that backups and journal may take together: a fifth.
 	jointShare = 5
 	// anchorInterval is the least time between a backup and the next one that a gap makes due.
-	anchorInterval = 10 * time.Minute
+	anchorInterval = timeouts.GapBackup
 	// leastJournal is the room without which none is begun.
 	leastJournal = 4 << 20
 )

@@ -6,11 +6,12 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 const (
 	// overdueAfter is how long a due backup waits for a replacement or a rollout.
-	overdueAfter = Every / 2
+	overdueAfter = timeouts.BackupWait
 	// rolloutStep is longer than the time between two restarts of a rollout, without the check and opening of the database.
 	rolloutStep = 2 * time.Minute
 )

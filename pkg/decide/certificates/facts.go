@@ -4,11 +4,12 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 const (
 	// Skew is how far a host's clock may be from the operator's.
-	Skew = time.Hour
+	Skew = timeouts.ClockSkew
 	// Spare is what signers and certificates always have left (rule R14.8), and RenewBefore is that with time for the change.
 	Spare       = 365 * 24 * time.Hour
 	RenewBefore = 400 * 24 * time.Hour

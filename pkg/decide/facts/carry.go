@@ -3,11 +3,13 @@ package facts
 import (
 	"slices"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 const (
 	// CarryWindow is for how long a member or a link must have been good enough for Raft (rule R21.6).
-	CarryWindow = time.Minute
+	CarryWindow = timeouts.CarryWindow
 	// TooSlowSync is half of etcd's election timeout. A write waits for the sync in progress, and then for its own.
 	TooSlowSync = 500 * time.Millisecond
 	// MinFreeBytes is what etcd preallocates: the current WAL segment and the next one.

@@ -1,5 +1,7 @@
 package facts
 
+import "time"
+
 // Role is what a member is to the others, in a word.
 type Role string
 
@@ -49,11 +51,14 @@ func (m *Member) CountsAs() Health {
 // IsHealthy reports whether the member counts as healthy.
 func (m *Member) IsHealthy() bool { return m.CountsAs() == Healthy }
 
+// failedReadsTimeout is how long a member that reports its status may fail every read before that is a witness against it.
+const failedReadsTimeout = time.Minute
+
 // DownBesidesProbe reports whether, besides the operator's own probe, something else says that the member is down: its
 // endpoint itself, its node n, or the etcd container there (the second witness of rule R6.1). n is nil when the node is
 // not known. A member that reports its status shows that the operator's way to it works, so its failing reads are its own.
 func (m *Member) DownBesidesProbe(n *Node) bool {
-	if m.CannotServe.Holds() || m.AppliedIndex != 0 && m.UnhealthyFor >= CarryWindow && !m.Transfer.Receiving() {
+	if m.CannotServe.Holds() || m.AppliedIndex != 0 && m.UnhealthyFor >= failedReadsTimeout && !m.Transfer.Receiving() {
 		return true
 	}
 	if n == nil || !n.Present.Holds() {

@@ -170,7 +170,7 @@ func (p *draft) checkLearnerCaughtUp(learner *facts.HostedMember) reason.Finding
 	if learner.AppliedIndex+maxLearnerLag < highest {
 		return reason.Finding{Reason: reason.WaitingForLearnerToCatchUp, Subject: learner.Label(), Need: maxLearnerLag}
 	}
-	if learner.AppliedIndex < highest && learner.StalledFor >= facts.CarryWindow {
+	if learner.AppliedIndex < highest && learner.StalledFor >= timeouts.IdleLearner {
 		return aboutMember(learner, reason.LearnerAppliesNothing)
 	}
 	return reason.Finding{}

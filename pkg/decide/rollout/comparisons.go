@@ -7,12 +7,14 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 const (
-	// lasts is how long a comparison counts, and pause the time until another one is tried after one that failed.
-	lasts = time.Hour
-	pause = time.Minute
+	// comparisonLifetime is how long a comparison counts for a rollout.
+	comparisonLifetime = time.Hour
+	// firstRoutineAfter keeps an operator that restarts often from comparing each time.
+	firstRoutineAfter = time.Hour
 	// routineEvery is the time between two comparisons that no rollout needs. Only they find data that differ between upgrades.
 	routineEvery = 24 * time.Hour
 )
@@ -47,7 +49,9 @@ type Situation struct {
 }
 
 // NewComparisons returns what an operator knows that has just started (rule R19).
-func NewComparisons(now time.Time) Comparisons { return Comparisons{routineAt: now.Add(lasts)} }
+func NewComparisons(now time.Time) Comparisons {
+	return Comparisons{routineAt: now.Add(firstRoutineAfter)}
+}
 
 // VotersToCompare returns the healthy voters (rule R15.7).
 func VotersToCompare(s *facts.Snapshot) []facts.Member {
@@ -91,10 +95,10 @@ func (c Comparisons) End(s *facts.Snapshot, now time.Time, deviation string, err
 		c.routineAt = now.Add(routineEvery)
 	case c.routine:
 		// Each attempt holds up the clients of every member for a moment.
-		c.routineAt = now.Add(lasts)
+		c.routineAt = now.Add(timeouts.DailyComparisonRetry)
 		c.failure = reason.Finding{Reason: reason.DailyComparisonFailed, Other: err.Error()}
 	default:
-		c.due, c.retryAt = true, now.Add(pause)
+		c.due, c.retryAt = true, now.Add(timeouts.ComparisonRetry)
 		c.failure = reason.Finding{Reason: reason.ComparisonFailed, Other: err.Error()}
 	}
 	return c
@@ -111,7 +115,7 @@ func (c Comparisons) VotersAgree(s *facts.Snapshot, now time.Time) (agree facts.
 
 // stillCounts: since the last comparison nobody got another revision, and no voter came back that was away then.
 func (c Comparisons) stillCounts(s *facts.Snapshot, now time.Time) bool {
-	return c.comparedState == runningIn(s) && now.Sub(c.at) < lasts &&
+	return c.comparedState == runningIn(s) && now.Sub(c.at) < comparisonLifetime &&
 		!slices.ContainsFunc(VotersToCompare(s), func(m facts.Member) bool { return !slices.Contains(c.compared, m.ID) })
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/start"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 // Offsite is what a host reports about off-site copies. It is zero while they are switched off, and on an arbiter.
@@ -92,7 +93,7 @@ func (u *uploader) uploadIfDue(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return nil
 	}
-	u.backup, u.settings, u.retry = status.Newest.Name, settings, u.Now().Add(retryAfter)
+	u.backup, u.settings, u.retry = status.Newest.Name, settings, u.Now().Add(timeouts.UploadRetry)
 	return u.report(ctx, made, status.Newest, err)
 }
 

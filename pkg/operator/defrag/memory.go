@@ -15,7 +15,7 @@ import (
 const (
 	// pause is how long a member is left alone after a defragmentation, and all members after one that failed. After a backup that
 	// was in the way it is shorter.
-	pause      = time.Hour
+	pause      = timeouts.DefragmentationRest
 	shortPause = time.Minute
 	// mostWaits is how many short pauses in a row a backup may cause. A copy that takes longer hangs.
 	mostWaits = int(timeouts.DefragmentationWait / shortPause)

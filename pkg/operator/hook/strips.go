@@ -14,6 +14,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -25,7 +26,7 @@ const (
 	repeated = 2
 	// settleTime is how long the hook must stay after repeated strips before the Machine may get a member or a vote. Each write
 	// starts a pass, which is quicker than any tool. It is shorter than forgetAfter, so a tool that comes seldom blocks nothing.
-	settleTime = time.Minute
+	settleTime = timeouts.HookSettle
 
 	// olderOperator is the manager as which older versions of this operator updated Machines.
 	olderOperator = "cluster-etcd-operator"

@@ -32,6 +32,10 @@ const (
 	learnerInterval, learnerWindow = 500 * time.Millisecond, 30 * time.Second
 	// snapshotPollInterval takes their place while the learner receives and opens the database.
 	snapshotPollInterval = 5 * time.Second
+	// leaderMoveRetry is the least time between two attempts to move leadership off a voter that is to be removed.
+	leaderMoveRetry = 15 * time.Second
+	// maxRefusalBackoff bounds the wait before a call that etcd refused is sent again.
+	maxRefusalBackoff = 15 * time.Second
 )
 
 type controller struct {
@@ -182,7 +186,7 @@ func postpone(d *membership.Decision, err error, r *pass.Result) (wait reason.Fi
 func (c *controller) moveLeader(ctx context.Context, p *pass.Pass, change etcdclient.Change, r *pass.Result) (wait reason.Finding) {
 	d := &p.Membership
 	wait = waitFor(d, reason.WaitingForLeaderMove)
-	if c.failedLeaderMoveFrom == d.Member && c.Clock.Since(c.failedAt) < pass.Busy {
+	if c.failedLeaderMoveFrom == d.Member && c.Clock.Since(c.failedAt) < leaderMoveRetry {
 		// Each attempt blocks writes for up to an election timeout.
 		return wait
 	}
@@ -266,7 +270,7 @@ func (c *controller) handleAnswer(ctx context.Context, p *pass.Pass, err error, 
 			wait = waitFor(d, reason.RefusedByEtcd)
 			wait.Other = refusal.Error()
 			if d.Action == membership.PromoteLearner || d.Action == membership.RemoveMember {
-				c.lastEtcdRefusal, c.retryAt, c.backoff = wait, c.Clock.Now().Add(c.backoff), min(2*c.backoff+time.Second, pass.Busy)
+				c.lastEtcdRefusal, c.retryAt, c.backoff = wait, c.Clock.Now().Add(c.backoff), min(2*c.backoff+time.Second, maxRefusalBackoff)
 			}
 			return wait
 		}
