@@ -44,8 +44,13 @@ func (v *View) HoldOn(name NodeName) *Hold {
 	return nil
 }
 
-// Holds returns all hold annotations, in force or not: that on the etcd resource, then those on Nodes by name.
-func (v *View) Holds() (all []*Hold) {
+// Holds is AdminHolds.
+//
+// Deprecated: it reads like Fact.Holds.
+func (v *View) Holds() []*Hold { return v.AdminHolds() }
+
+// AdminHolds returns all hold annotations, in force or not: that on the etcd resource, then those on Nodes by name.
+func (v *View) AdminHolds() (all []*Hold) {
 	if v.Hold != (Hold{}) {
 		all = append(all, &v.Hold)
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
-// splitOffWeak returns those of some voters that can carry the quorum, and the first that cannot (rule R21.6). Where restarts
-// go on although they cost quorum, weakness does not stop them either.
+// splitOffWeak returns the voters that are not too slow or unsteady for Raft, and the first that is (rule R21.6).
+// Where restarts go on although they cost quorum, weakness does not stop them either.
 func (q *question) splitOffWeak(voters members) (carrying members, weak *facts.HostedMember) {
 	isWeak := func(m *facts.HostedMember) bool { return m.Weak() != "" }
 	if weak = facts.First(voters, isWeak); weak == nil || NeedsAll(q.View) {

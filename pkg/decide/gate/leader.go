@@ -43,7 +43,7 @@ func Successors(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember
 		all = append(slices.Clip(others), leader)
 	}
 	fit := slices.DeleteFunc(slices.Clone(others), func(m *facts.HostedMember) bool { return firstUnlinked(v, m, all) != nil })
-	last := func(matches func(*facts.HostedMember) bool, a, b *facts.HostedMember) int {
+	sortMatchingLast := func(matches func(*facts.HostedMember) bool, a, b *facts.HostedMember) int {
 		switch x, y := matches(a), matches(b); {
 		case x == y:
 			return 0
@@ -54,11 +54,11 @@ func Successors(v *facts.View, leader *facts.HostedMember) []*facts.HostedMember
 	}
 	slices.SortStableFunc(fit, func(a, b *facts.HostedMember) int {
 		return cmp.Or(
-			last(func(m *facts.HostedMember) bool { return m.Weakness.OfDisk() }, a, b),
-			last(func(m *facts.HostedMember) bool { return m.Weak() != "" }, a, b),
-			last(func(m *facts.HostedMember) bool { return IsArbiter(v, m) }, a, b),
-			last(func(m *facts.HostedMember) bool { _, broken := v.BrokenLinkOf(m.ID); return broken }, a, b),
-			last(func(m *facts.HostedMember) bool { return m.Syncs.Slow().Holds() }, a, b),
+			sortMatchingLast(func(m *facts.HostedMember) bool { return m.Weakness.OfDisk() }, a, b),
+			sortMatchingLast(func(m *facts.HostedMember) bool { return m.Weak() != "" }, a, b),
+			sortMatchingLast(func(m *facts.HostedMember) bool { return IsArbiter(v, m) }, a, b),
+			sortMatchingLast(func(m *facts.HostedMember) bool { _, broken := v.BrokenLinkOf(m.ID); return broken }, a, b),
+			sortMatchingLast(func(m *facts.HostedMember) bool { return m.Syncs.Slow().Holds() }, a, b),
 		)
 	})
 	return fit

@@ -35,6 +35,7 @@ func (q *question) otherVoters(stays func(*facts.HostedMember) bool) (staying me
 func isHealthy(m *facts.HostedMember) bool { return m.IsHealthy() }
 
 // isUndisturbed reports whether a voter is healthy, and no drain, install or open call is about to take it away.
+// Unlike staysUp, it needs a Ready guard, because the budget may allow an eviction.
 func (q *question) isUndisturbed(m *facts.HostedMember) bool {
 	called := slices.ContainsFunc(q.openCalls, func(c facts.OpenCall) bool { return c.Member == m.ID })
 	return m.IsHealthy() && !called &&

@@ -46,7 +46,7 @@ func DecideView(v *facts.View, busy reason.Finding) Decision {
 		return Decision{Finding: say(reason.NoFasterDisk, "")}
 	}
 	// A hold on any node counts: an administrator who works on one host expects the others to stay as they are.
-	for _, hold := range v.Holds() {
+	for _, hold := range v.AdminHolds() {
 		if hold.InForce {
 			return Decision{Finding: say(reason.LeaderMoveHeld, hold.Label())}
 		}

@@ -15,6 +15,6 @@ func (d *Decision) Busy() reason.Finding {
 	if d.Action != Wait || !judged {
 		return d.Finding
 	}
-	// A node that gets no member takes none away.
+	// A refused add changes no member, so it does not block a defragmentation.
 	return facts.First(d.Refused, func(r Refusal) bool { return r.Action != AddLearner && !Rests(r.Reason) }).Finding
 }

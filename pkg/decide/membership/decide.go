@@ -78,7 +78,7 @@ func aboutMember(m *facts.HostedMember, why reason.Reason) reason.Finding {
 func (p *draft) decide() Decision {
 	if why := p.checkClusterKnown(); why.Reason != "" {
 		p.warnOfStaleEndpoints()
-		return Decision{Action: Wait, Finding: why, Endpoints: Endpoints{Stay: why.Reason != reason.ExternalEtcdInCharge && p.endpointsLackOne()}}
+		return Decision{Action: Wait, Finding: why, Endpoints: Endpoints{Stay: why.Reason != reason.ExternalEtcdInCharge && p.endpointsOmitOneVoter()}}
 	}
 	p.warnOfAlarms()
 	p.warnOfCluster()

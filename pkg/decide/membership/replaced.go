@@ -31,13 +31,13 @@ func (p *draft) planEndpoints(m *facts.HostedMember, readyToRemove bool) {
 	switch {
 	case readyToRemove && (p.nextToRemove == nil || p.orderOf(m).compare(p.orderOf(p.nextToRemove)) < 0):
 		p.nextToRemove, p.endpointsPlan = m, Endpoints{Without: m.ID}
-	case p.nextToRemove == nil && p.endpointsLackOne() && p.remainingVotersIn(p.Endpoints, m) >= p.endpointsNeeded():
+	case p.nextToRemove == nil && p.endpointsOmitOneVoter() && p.remainingVotersIn(p.Endpoints, m) >= p.endpointsNeeded():
 		p.endpointsPlan.Stay = true
 	}
 }
 
-// endpointsLackOne reports whether the etcd-endpoints ConfigMap names every voter but one, and nobody else.
-func (p *draft) endpointsLackOne() bool {
+// endpointsOmitOneVoter reports whether the etcd-endpoints ConfigMap names every voter but one, and nobody else.
+func (p *draft) endpointsOmitOneVoter() bool {
 	return len(p.Endpoints) > 0 && slices.ContainsFunc(p.SortedMembers, func(m *facts.HostedMember) bool {
 		return !m.Learner && p.EndpointsNameVoters(m.ID).Holds()
 	})

@@ -41,9 +41,14 @@ type Fence struct {
 	Now      time.Time
 }
 
-// Holds returns the hosts that have later data of another cluster, the silent ones that are waited for, and when the
+// Holds is WaitsFor.
+//
+// Deprecated: it reads like facts.Fact.Holds.
+func (f Fence) Holds() (later, silent string, until time.Time) { return f.WaitsFor() }
+
+// WaitsFor returns the hosts that have later data of another cluster, the silent ones that are waited for, and when the
 // wait for those ends. The wait for an untrusted host has no end; while there is one, only those are named as silent.
-func (f Fence) Holds() (later, silent string, until time.Time) {
+func (f Fence) WaitsFor() (later, silent string, until time.Time) {
 	// etcd serves only after it had quorum, so the cluster was alive while this host was away. That says nothing against
 	// a host that reports a restore: the member may have hung meanwhile.
 	served := slices.ContainsFunc(f.Others, func(o Other) bool { return o.Serves })

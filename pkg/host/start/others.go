@@ -85,7 +85,7 @@ func (c Config) askOthers(ctx context.Context, client *etcdclient.Client, heard 
 		// A host that has answered since it was named is not lost.
 		o.Lost = f.Released && release.Hosts[o.Name].At.Equal(r.At)
 	}
-	s.Later, s.Silent, s.Until = f.Holds()
+	s.Later, s.Silent, s.Until = f.WaitsFor()
 	s.Alone = len(f.Others) == 0 && !f.Away
 	if s.Later != "" || s.Silent != "" {
 		// Without the file, a reboot only makes the wait longer.

@@ -181,7 +181,7 @@ func TestTheFence(t *testing.T) {
 			Fence{Record: Revision{ClusterID: 2, MaxRevision: 5}, Away: true, Others: []Other{later}}, "", ""},
 	} {
 		test.fence.Cluster, test.fence.Now = 1, now
-		if later, silent, _ := test.fence.Holds(); later != test.later || silent != test.silent {
+		if later, silent, _ := test.fence.WaitsFor(); later != test.later || silent != test.silent {
 			t.Errorf("%s: later data is on %q, and %q is silent", name, later, silent)
 		}
 	}

@@ -42,7 +42,7 @@ func (o *Observer) Observe(ctx context.Context) observe.Observation {
 	l.Etcd.Hosts = hosts(l.Etcd.Members)
 	l.readVotes(ctx)
 	l.readCaches()
-	l.readBeyondCaches(ctx)
+	l.readUncachedObjects(ctx)
 	o.configs.Store(new(l.configs))
 	o.neededAPIServerPods = l.Objects.APIServerPods != nil
 	seen, problems := observe.Snapshot(l.pass(), o.Memory)
@@ -54,8 +54,8 @@ func (o *Observer) Observe(ctx context.Context) observe.Observation {
 	return l.Observation
 }
 
-// readBeyondCaches reads what caches do not hold and something in them asks for.
-func (l *observation) readBeyondCaches(ctx context.Context) {
+// readUncachedObjects reads the objects that cached ones refer to, and that no cache holds.
+func (l *observation) readUncachedObjects(ctx context.Context) {
 	l.readConfigs(ctx)
 	l.readAPIServerPods(ctx)
 	l.readAPIServerConfig()
@@ -140,7 +140,7 @@ func (l *observation) joinNodes() observe.List[corev1.Node] {
 			case !known:
 				at[node.Name] = len(joined.Items)
 				joined.Items = append(joined.Items, node)
-			case newer(&node, &joined.Items[i]):
+			case hasNewerVersion(&node, &joined.Items[i]):
 				joined.Items[i] = node
 			}
 		}
@@ -148,8 +148,8 @@ func (l *observation) joinNodes() observe.List[corev1.Node] {
 	return joined
 }
 
-// newer cannot fail on what an API server wrote.
-func newer(a, b *corev1.Node) bool {
+// hasNewerVersion compares resourceVersions. Those that an API server wrote are always comparable.
+func hasNewerVersion(a, b *corev1.Node) bool {
 	order, err := resourceversion.CompareResourceVersion(a.ResourceVersion, b.ResourceVersion)
 	return err == nil && order > 0
 }

@@ -48,7 +48,7 @@ func (o *Observer) Reread(ctx context.Context, etcd observe.Etcd, judged *facts.
 	}
 	l.Etcd, l.reread = etcd, o.listAllLive(ctx)
 	l.readCaches()
-	l.readBeyondCaches(ctx)
+	l.readUncachedObjects(ctx)
 	seen, _ := observe.Snapshot(l.pass(), observe.ElapsedMemory())
 	copyDurations(&seen, judged)
 	l.Snapshot = seen

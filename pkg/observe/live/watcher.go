@@ -13,8 +13,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 )
 
-// A lost watch triggers a pass. So that a flapping member does not keep the observer busy, that waits until the watch would
-// have lasted for a backoff, which doubles with each loss. A watch that lasts for the maximum resets it.
+// A lost watch triggers a pass. A flapping member must not keep the observer busy, so that pass is delayed by a backoff,
+// which counts from the start of the watch and doubles with each loss. A watch that lasts for the maximum resets it.
 const (
 	minWatchBackoff = 5 * time.Second
 	maxWatchBackoff = time.Minute

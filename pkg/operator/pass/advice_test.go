@@ -16,7 +16,7 @@ func TestALineThatIsKeptLosesItsAdviceToDelete(t *testing.T) {
 	lost := reason.Finding{Reason: reason.MachineNotDeleting, Subject: "node-a", Other: "machine-a"}
 	safeText := Sentence(lost)
 	lost.Advice.Destroy = reason.Target{Kind: reason.TargetMachine, Name: "machine-a"}
-	d := deadlines{}
+	d := degradedTimers{}
 	d.overdueLines(Say(lost), false, epoch)
 	if due := d.overdueLines(Say(lost), false, epoch.Add(time.Hour)); len(due) != 1 || !strings.Contains(due[0].Text, "oc delete") {
 		t.Errorf("while the facts are known: %+v", due)

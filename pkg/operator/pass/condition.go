@@ -123,8 +123,8 @@ func OnlyDegraded(name string) func(p *Pass, degraded, progress []Line) []operat
 	}
 }
 
-// deadlines count since when each finding was found in every pass (rule R9.2).
-type deadlines struct {
+// degradedTimers count since when each finding was found in every pass (rule R9.2).
+type degradedTimers struct {
 	found since.Tracker[subject]
 	// last are the findings of the last pass.
 	last []Line
@@ -132,7 +132,7 @@ type deadlines struct {
 
 // overdueLines takes what a pass found, and returns what has lasted too long, in the order given and each once. If something was
 // unread, earlier findings that the pass lacks are kept, and follow.
-func (d *deadlines) overdueLines(found []Line, unread bool, now time.Time) (due []Line) {
+func (d *degradedTimers) overdueLines(found []Line, unread bool, now time.Time) (due []Line) {
 	if unread {
 		found = withEarlierLines(found, d.last)
 	}

@@ -62,7 +62,7 @@ func TestDeadlines(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			now, deadlines := epoch, deadlines{}
+			now, deadlines := epoch, degradedTimers{}
 			for i, p := range passes {
 				now = now.Add(p.after)
 				var due []reason.Finding

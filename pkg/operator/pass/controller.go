@@ -63,8 +63,8 @@ func (r *Result) Fail(err error) {
 type runner struct {
 	*Operator
 	Controller
-	deadlines deadlines
-	progress  []Line
+	degradedTimers degradedTimers
+	progress       []Line
 	// acted is the number of the last pass that was acted on.
 	acted uint64
 	// conditions are those to be shown; nil for what is there. written are those that were written last.
@@ -171,7 +171,7 @@ func (r *runner) handleResult(ctx context.Context, p *Pass, result Result) {
 	if unmanaged {
 		return
 	}
-	degraded := r.deadlines.overdueLines(result.Findings, result.Unread, r.Clock.Now())
+	degraded := r.degradedTimers.overdueLines(result.Findings, result.Unread, r.Clock.Now())
 	if result.Unread {
 		result.Progress = withEarlierLines(result.Progress, r.progress)
 	}

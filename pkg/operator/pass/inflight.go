@@ -41,8 +41,8 @@ func hasPendingWork(d *decide.Decisions) bool {
 		})
 }
 
-// membersChange reports whether a member is being added, promoted or removed, or a host is on its way to join.
-func membersChange(d *decide.Decisions) bool {
+// isMembershipChanging reports whether a member is being added, promoted or removed, or a host is on its way to join.
+func isMembershipChanging(d *decide.Decisions) bool {
 	m := &d.Membership
 	return m.Action != membership.Wait || m.Endpoints.Without != 0 || decide.Joining(m).Reason != "" ||
 		slices.ContainsFunc(d.Snapshot.Machines, func(m facts.Machine) bool { return m.NodeRef == "" })

@@ -81,16 +81,16 @@ func NewLoop(config LoopConfig) *Loop {
 // Run makes passes until ctx ends: at once, then Busy or Idle apart, and earlier if something changed or AskForPass was
 // called, but with a rest between two.
 func (l *Loop) Run(ctx context.Context) {
-	allowance := flowcontrol.NewTokenBucketPassiveRateLimiterWithClock(fastPassesPerSecond, fastPassBurst, l.config.Clock)
+	fastPassLimiter := flowcontrol.NewTokenBucketPassiveRateLimiterWithClock(fastPassesPerSecond, fastPassBurst, l.config.Clock)
 	for ctx.Err() == nil {
 		began := l.config.Clock.Now()
 		pace := l.runOnePass(ctx)
-		var endsRest <-chan struct{}
-		if p := l.Latest(); p != nil && membersChange(&p.Decisions) && allowance.TryAccept() {
-			endsRest = l.asked
+		var skipDelay <-chan struct{}
+		if p := l.Latest(); p != nil && isMembershipChanging(&p.Decisions) && fastPassLimiter.TryAccept() {
+			skipDelay = l.asked
 		}
 		l.sleep(ctx, fastPassDelay, nil)
-		l.sleep(ctx, Rest-fastPassDelay, endsRest)
+		l.sleep(ctx, Rest-fastPassDelay, skipDelay)
 		l.sleep(ctx, pace-l.config.Clock.Since(began), l.wake)
 	}
 }

@@ -158,7 +158,7 @@ func (o *Operator) ConfirmObjects(ctx context.Context, p *Pass) (*Pass, error) {
 }
 
 // CheckAge returns Outdated when a pass is too old for a write that rests on it, or a newer one has found that a voter
-// failed. That is no rare chance: the requests before a write hang when a voter fails.
+// failed. This is common, because the requests before a write hang when a voter fails.
 func (o *Operator) CheckAge(p *Pass) error {
 	if o.Clock.Since(p.Snapshot.ObservedAt) > maxPassAge {
 		return Outdated("reading the cluster took longer than " + maxPassAge.String())
