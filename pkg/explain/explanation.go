@@ -6,6 +6,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // What identifies the document.
@@ -26,7 +27,7 @@ const (
 
 // Where the operator publishes the document, as JSON.
 const (
-	Namespace = "openshift-etcd"
+	Namespace = names.EtcdNamespace
 	ConfigMap = "etcd-explanation"
 	Key       = "explanation.json"
 )

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -15,6 +14,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe/mustgather"
 )
@@ -52,7 +52,7 @@ func (i *Inspection) readPublished(g *mustgather.Gathered) (reading observe.Etcd
 // oldReading stands in for the reading, which earlier releases do not publish.
 func (e *Explanation) oldReading() observe.Etcd {
 	id := func(text string) facts.MemberID {
-		n, _ := strconv.ParseUint(text, 16, 64) // 0 is the ID of no member.
+		n, _ := names.ParseID(text) // 0 is the ID of no member.
 		return facts.MemberID(n)
 	}
 	r := observe.Etcd{MemberList: facts.Known(e.Facts.MembersKnown), Votes: map[facts.MemberID]facts.Fact{}}

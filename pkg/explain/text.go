@@ -17,6 +17,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/remedy"
 )
 
@@ -395,7 +396,7 @@ func (p *page) members(e *Explanation) {
 
 // label names a member as findings do.
 func (m *Member) label() string {
-	id, _ := strconv.ParseUint(m.MemberID, 16, 64)
+	id, _ := names.ParseID(m.MemberID)
 	addresses, _ := facts.PeerAddresses("", m.PeerURLs)
 	named := facts.Member{ID: facts.MemberID(id), Name: m.Name, PeerAddresses: addresses}
 	return named.Label()

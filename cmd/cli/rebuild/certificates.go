@@ -31,7 +31,7 @@ type signer = tls.Certificate
 
 func isSigner(k keyspace.Key) bool {
 	name := strings.TrimSuffix(k.Name, inUse)
-	return k.Type == "secrets" && k.Namespace == "openshift-etcd" && (name == signerSecrets[serverBundle] || name == signerSecrets[metricsBundle])
+	return k.Type == "secrets" && k.Namespace == etcdNamespace && (name == signerSecrets[serverBundle] || name == signerSecrets[metricsBundle])
 }
 
 func (p *Parts) bundle(name string) []byte {
@@ -44,7 +44,7 @@ func (p *Parts) takeSigners(s snapshot) {
 	for _, bundle := range []string{serverBundle, metricsBundle} {
 		name := signerSecrets[bundle]
 		for _, secret := range []string{name, name + inUse} {
-			data := s.data(keyspace.Key{Type: "secrets", Namespace: "openshift-etcd", Name: secret})
+			data := s.data(keyspace.Key{Type: "secrets", Namespace: etcdNamespace, Name: secret})
 			if ca, err := tls.X509KeyPair(data["tls.crt"], data["tls.key"]); err == nil && slices.ContainsFunc(parse(p.bundle(bundle)), ca.Leaf.Equal) {
 				p.signers[bundle] = ca
 			}

@@ -103,7 +103,7 @@ func (f *finishing) sinceBackup(resourceVersion string) bool {
 
 // members returns those that the operator has reported since the restore.
 func (f *finishing) members(ctx context.Context) (names []string, err error) {
-	table, err := f.core.ConfigMaps("openshift-etcd").Get(ctx, observe.MembersConfigMap, metav1.GetOptions{})
+	table, err := f.core.ConfigMaps(etcdNamespace).Get(ctx, observe.MembersConfigMap, metav1.GetOptions{})
 	if err != nil || !f.sinceBackup(table.ResourceVersion) {
 		return nil, unlessAbsent(err)
 	}

@@ -24,7 +24,9 @@ import (
 // restoreKey is that of pkg/etcdclient, whose client the plugin does not link.
 const restoreKey = "etcd.openshift.io/restore"
 
-var endpointsConfigMap = keyspace.Key{Type: "configmaps", Namespace: "openshift-etcd", Name: "etcd-endpoints"}
+const etcdNamespace = "openshift-etcd"
+
+var endpointsConfigMap = keyspace.Key{Type: "configmaps", Namespace: etcdNamespace, Name: "etcd-endpoints"}
 
 // noteRestore takes the hosts from before the last restore. The backup that follows one lists a single member.
 func (p *Parts) noteRestore(c database.Change) {

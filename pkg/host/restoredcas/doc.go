@@ -5,9 +5,11 @@
 // restored data. It is there from the first moment that an API server serves them.
 package restoredcas
 
+import "github.com/openshift/cluster-etcd-operator/pkg/internal/names"
+
 // The format of the ConfigMap. Each value is a PEM bundle. Keys may be added; none changes its meaning.
 const (
-	Namespace = "openshift-etcd"
+	Namespace = names.EtcdNamespace
 	Name      = "etcd-restored-cas"
 
 	// ServerKey and MetricsKey have the bundles of the recovery host, under the keys that etcd-all-bundles uses.

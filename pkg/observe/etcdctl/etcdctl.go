@@ -13,6 +13,8 @@ import (
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // ErrEmpty is what a command leaves behind that failed with its standard error elsewhere.
@@ -45,7 +47,7 @@ var plainMember = regexp.MustCompile(`(?m)^([0-9a-f]{1,16}), (?:un)?started, (\S
 func PlainMemberList(output []byte) (members []Member) {
 	urls := func(list string) []string { return strings.Fields(strings.ReplaceAll(list, ",", " ")) }
 	for _, match := range plainMember.FindAllStringSubmatch(string(output), -1) {
-		id, _ := strconv.ParseUint(match[1], 16, 64)
+		id, _ := names.ParseID(match[1])
 		members = append(members, Member{ID: id, Name: match[2], PeerURLs: urls(match[3]), ClientURLs: urls(match[4]), Learner: match[5] == "true"})
 	}
 	for _, row := range tableRows(output, "PEER ADDRS") {

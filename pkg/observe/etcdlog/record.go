@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/diagnosis"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/names"
 )
 
 // maxText bounds what is kept of a message.
@@ -200,7 +201,7 @@ func idOf(text []byte) uint64 {
 	if n == 0 {
 		return 0
 	}
-	id, _ := strconv.ParseUint(string(text[:n]), 16, 64)
+	id, _ := names.ParseID(string(text[:n]))
 	return id
 }
 
