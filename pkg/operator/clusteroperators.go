@@ -13,9 +13,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/explain"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/conditions"
-	"github.com/openshift/cluster-etcd-operator/pkg/operator/members"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
-	"github.com/openshift/cluster-etcd-operator/pkg/operator/restored"
 )
 
 // routineWork are conditions that do not make the ClusterOperator Progressing (rule R9.2). Administrators and upgrades wait
@@ -36,9 +34,10 @@ func (c withoutRoutineWork) GetOperatorState() (*operatorv1.OperatorSpec, *opera
 	status.Conditions = slices.DeleteFunc(status.Conditions, func(c operatorv1.OperatorCondition) bool {
 		return slices.Contains(routineWork, c.Type)
 	})
-	// A stranger at an old address must not block upgrades, as Degraded=Unknown would. The message is still shown.
-	if c := v1helpers.FindOperatorCondition(status.Conditions, restored.FormerDegraded); c != nil && c.Status == operatorv1.ConditionUnknown {
-		c.Status = operatorv1.ConditionFalse
+	for i, c := range status.Conditions {
+		if e := conditions.Lookup(c.Type); e.Is(conditions.UnknownPasses) && c.Status == operatorv1.ConditionUnknown {
+			status.Conditions[i].Status = operatorv1.ConditionStatus(e.Good)
+		}
 	}
 	return spec, status, version, nil
 }
@@ -55,9 +54,7 @@ func gist(client v1helpers.OperatorClient, versions status.VersionGetter) string
 	}
 	seen := map[string]bool{}
 	for _, c := range present.Conditions {
-		urgent := c.Type == members.LinksDegraded || c.Type == "EtcdMembersDegraded" || c.Type == restored.FormerDegraded
-		if urgent && c.Status == operatorv1.ConditionTrue {
-			// These are shown at once, also beside another Degraded condition (rules R17.1, R21.4).
+		if conditions.Lookup(c.Type).Is(conditions.Urgent) && c.Status == operatorv1.ConditionTrue {
 			seen[c.Type] = true
 		}
 		for _, kind := range []string{

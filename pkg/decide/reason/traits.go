@@ -7,7 +7,7 @@ type Trait uint16
 const (
 	// UnknownFact: a fact is unknown that every decision about members needs.
 	UnknownFact Trait = 1 << iota
-	// AtRest: nothing is under way behind this refusal. A spare learner may stay one, and a node that leaves gets no member.
+	// AtRest: nothing is under way behind this Reason. A spare learner may stay one, and a node that leaves gets no member.
 	AtRest
 	// RoutineWait: the removal of a member waits for this in any replacement.
 	RoutineWait
@@ -31,6 +31,8 @@ const (
 	// ShownInRestore and HiddenInRestore are the exceptions of ShownDuringRestore.
 	ShownInRestore
 	HiddenInRestore
+	// DelaysDeletion: it says why a deleting Machine is still there, and the members' conditions do not.
+	DelaysDeletion
 )
 
 // Is reports whether a Reason has a trait.

@@ -44,6 +44,8 @@ const (
 	Kept                             // Only the stock operator has its controller, and this one keeps it False.
 	Routine                          // It does not make the ClusterOperator Progressing (rule R9.2).
 	NoInertia                        // It makes the ClusterOperator Degraded at once.
+	Urgent                           // The ClusterOperator shows its message at once, also beside another Degraded condition (rules R17.1, R21.4).
+	UnknownPasses                    // Unknown does not reach the ClusterOperator, where it would block upgrades. The message does.
 	Optional                         // Unknown is no problem: the feature is off, or has no data yet.
 	FollowsRestart                   // It is True whenever a node or its member is away.
 	Lasting                          // No planned work makes it True for a moment.

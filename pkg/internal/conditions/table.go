@@ -6,12 +6,12 @@ var Groups = []Group{
 		{"EtcdMembersAvailable", criticalIfFalse, Stock | Published,
 			"etcd has quorum. The message counts the available members; the [`etcd-members` ConfigMap](file-formats.md#configmaps) has " +
 				"the details"},
-		{"EtcdMembersDegraded", warnIfTrue, Stock | FollowsRestart | Published,
+		{"EtcdMembersDegraded", warnIfTrue, Stock | Urgent | FollowsRestart | Published,
 			"a member [cannot carry the quorum](troubleshooting.md#a-member-cannot-carry-the-quorum), or is unhealthy and not starting. " +
 				"If its host knows the cause, the message has the cause and the remedy"},
 		{"EtcdMembersProgressing", noteIfTrue, Stock | Published,
 			"a member has not started or is starting, its Node is missing, or a host reports why it cannot join"},
-		{"EtcdPeerLinksDegraded", warnIfTrue, Lasting | Published,
+		{"EtcdPeerLinksDegraded", warnIfTrue, Urgent | Lasting | Published,
 			"a member has been unable to [connect to port 2380 of another](troubleshooting.md#a-link-between-members-is-broken) for 10 " +
 				"seconds, although both run, or the link is too poor for Raft. The message has one line for each direction, with the fault. " +
 				"A line stays until the link has worked for 30 to 60 seconds, or one end is down or removed"},
@@ -89,7 +89,7 @@ var Groups = []Group{
 	}},
 	{"Others", []Entry{
 		{"EtcdRestoreProgressing", noteIfTrue, 0, "a [restored cluster](#restores) is regaining its members"},
-		{"EtcdFormerClusterDegraded", warnIfTrue, NoInertia,
+		{"EtcdFormerClusterDegraded", warnIfTrue, NoInertia | Urgent | UnknownPasses,
 			"there is a [split brain](restore.md#avoid-a-split-brain) after a restore. It is Unknown if the operator cannot rule one " +
 				"out; the ClusterOperator then shows the message, and is not Degraded"},
 		{"EtcdRestoreDegraded", warnIfTrue, 0, "the `etcd-restore` ConfigMap cannot be written"},

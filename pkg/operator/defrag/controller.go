@@ -81,7 +81,7 @@ func (c *controller) act(ctx context.Context, p *pass.Pass) pass.Result {
 	if problem := c.memory.stoppedBy(); problem.Reason != "" {
 		r.Findings = pass.Say(problem)
 	}
-	if !slices.Contains([]reason.Reason{reason.NothingToDefragment, reason.DefragmentationOff, reason.DefragmentedAtStart}, reason.Reason(r.Findings[0].Reason)) {
+	if !reason.Reason(r.Findings[0].Reason).Is(reason.AtRest) {
 		r.Progress = r.Findings
 	}
 	return r

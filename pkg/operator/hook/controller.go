@@ -180,14 +180,9 @@ func progress(p *pass.Pass) []reason.Finding {
 	var all []reason.Finding
 	view := facts.NewView(&p.Snapshot)
 	for _, v := range p.Hooks.Machines {
-		switch f := decide.OfMachine(view, v); f.Reason {
-		case reason.RemovingHook, reason.DrainingNode, reason.HostedMemberUnknown,
-			reason.MachineHeldByAnotherHook, reason.MachineHeldByCordonedNode, reason.MachineHeldByOtherDrain:
+		f := decide.OfMachine(view, v)
+		if f.Reason.Is(reason.DelaysDeletion) || f.Reason == reason.MachineMigrating && v.Refused != hook.None {
 			all = append(all, f)
-		case reason.MachineMigrating:
-			if v.Refused != hook.None {
-				all = append(all, f)
-			}
 		}
 	}
 	return all
