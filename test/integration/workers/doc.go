@@ -1,2 +1,2 @@
-// Package workers measures, on a real API server, that thousands of workers cost the observer nothing.
+// Package workers measures, on a real API server, that thousands of workers cost the operator nothing.
 package workers

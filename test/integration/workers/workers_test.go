@@ -3,56 +3,76 @@
 package workers
 
 import (
-	"bufio"
 	"bytes"
 	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"os"
+	"path/filepath"
 	"runtime"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
+	configv1 "github.com/openshift/api/config/v1"
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
+	operatorv1 "github.com/openshift/api/operator/v1"
 	configclient "github.com/openshift/client-go/config/clientset/versioned"
 	machineclient "github.com/openshift/client-go/machine/clientset/versioned"
 	operatorclient "github.com/openshift/client-go/operator/clientset/versioned"
+	"github.com/openshift/library-go/pkg/controller/controllercmd"
+	"github.com/openshift/library-go/pkg/operator/events"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
+	"k8s.io/component-base/metrics"
 	"k8s.io/utils/clock"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
-	"github.com/openshift/cluster-etcd-operator/pkg/observe"
-	"github.com/openshift/cluster-etcd-operator/pkg/observe/live"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/serve"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/health"
+	"github.com/openshift/cluster-etcd-operator/pkg/operator/lease"
 	"github.com/openshift/cluster-etcd-operator/test/integration/kube"
 )
 
 const (
-	workers          = 2000
-	atOnce           = 16
-	machineNamespace = "openshift-machine-api"
-	allowedHeap      = 1 << 20
+	workers           = 2000
+	atOnce            = 16
+	machineNamespace  = "openshift-machine-api"
+	operatorNamespace = "openshift-etcd-operator"
+	workerPrefix      = "worker-"
+	// allowedHeap leaves room for what a running operator allocates anyway. A cache of the workers needs five times as much.
+	allowedHeap = 4 << 20
 	// patience is generous: a busy machine is no fault.
 	patience = 3 * time.Minute
 )
 
-// cluster is a real API server with three control-plane hosts, and an etcd that is not real.
+// cluster is a real API server with three control-plane hosts.
 type cluster struct {
 	t        *testing.T
 	config   *rest.Config
 	nodes    kubernetes.Interface
 	machines machineclient.Interface
-	etcd     *etcdclient.Client
+	// record is the operator's file of passes.
+	record string
+	// aboutWorkers counts the reads from the API server in which the operator got the name of a worker.
+	aboutWorkers atomic.Int64
 }
 
-func TestWorkersCostTheObserverNothing(t *testing.T) {
+func TestWorkersCostTheOperatorNothing(t *testing.T) {
 	started, err := kube.Start(t.Context())
 	if started != nil {
 		t.Cleanup(started.Stop)
@@ -63,78 +83,100 @@ func TestWorkersCostTheObserverNothing(t *testing.T) {
 	config := started.Config
 	c := &cluster{
 		t: t, config: config, nodes: kubernetes.NewForConfigOrDie(config), machines: machineclient.NewForConfigOrDie(config),
-		etcd: etcdclienttest.New(t, etcdclienttest.Options{}).Client(t),
+		record: filepath.Join(t.TempDir(), "passes.jsonl"),
 	}
 	for i := range 3 {
 		c.host(fmt.Sprintf("master-%d", i), fmt.Sprintf("192.0.2.%d", i+1), "node-role.kubernetes.io/master", "master")
 	}
+	c.runOperator()
+	c.wait("all controllers run", func() error {
+		etcd, err := operatorclient.NewForConfigOrDie(config).OperatorV1().Etcds().Get(t.Context(), "cluster", metav1.GetOptions{})
+		if err == nil && len(etcd.Status.NodeStatuses) != 3 {
+			err = fmt.Errorf("the node statuses are %v", etcd.Status.NodeStatuses)
+		}
+		return err
+	})
+	c.cordonAndWait("master-0")
+	before := inUse()
 
-	// The first observer of a process fills what all others share.
-	c.measure("the first", func(*watchLog) {})
-	before := c.measure("without workers", func(*watchLog) {})
-
-	began := time.Now()
 	c.each(func(i int) {
 		c.host(workerName(i), fmt.Sprintf("198.51.100.%d", i%250+1), "node-role.kubernetes.io/worker", "worker")
 	})
-	t.Logf("%d Nodes and as many Machines made in %s", workers, time.Since(began).Round(time.Second))
+	c.each(c.heartbeat)
+	c.cordonAndWait("master-1")
+	with := inUse()
 
-	with := c.measure("with workers", func(watched *watchLog) {
-		watched.reset()
-		c.each(c.heartbeat)
-		// An event of a control-plane Node that comes after them shows that all earlier events have arrived.
-		c.cordon("master-0")
-		c.wait("the cordon is seen", watched.sees("master-0"))
-		watched.report(t, "while the status of all workers changes")
-	})
+	t.Logf("the heap of the process has %d KiB without workers, and %d KiB with %d", before>>10, with>>10, workers)
 	if grown := with - before; grown > allowedHeap {
 		t.Errorf("%d workers cost %d bytes of heap, want at most %d", workers, grown, allowedHeap)
 	}
+	if n := c.aboutWorkers.Load(); n > 0 {
+		t.Errorf("the API server told the operator about workers %d times", n)
+	}
 }
 
-// measure returns how much more heap is in use once an observer knows everything; then it runs more.
-func (c *cluster) measure(when string, more func(*watchLog)) int64 {
-	c.t.Helper()
-	ctx, cancel := context.WithCancel(c.t.Context())
-	defer cancel()
-	watched := &watchLog{}
+// runOperator runs all controllers and caches until the test ends. etcd is a fake, and the hosts do not answer.
+func (c *cluster) runOperator() {
+	const identity = "operator"
+	ctx, singleton := c.t.Context(), metav1.ObjectMeta{Name: "cluster"}
+	resource := &operatorv1.Etcd{ObjectMeta: singleton}
+	resource.Spec.ManagementState = operatorv1.Managed
+	held := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Name: lease.DefaultName}, Spec: coordinationv1.LeaseSpec{HolderIdentity: new(identity)}}
+	var errs [3]error
+	_, errs[0] = operatorclient.NewForConfigOrDie(c.config).OperatorV1().Etcds().Create(ctx, resource, metav1.CreateOptions{})
+	_, errs[1] = configclient.NewForConfigOrDie(c.config).ConfigV1().Infrastructures().Create(ctx, &configv1.Infrastructure{ObjectMeta: singleton}, metav1.CreateOptions{})
+	_, errs[2] = c.nodes.CoordinationV1().Leases(operatorNamespace).Create(ctx, held, metav1.CreateOptions{})
+	if err := errors.Join(errs[:]...); err != nil {
+		c.t.Fatal(err)
+	}
+
 	config := rest.CopyConfig(c.config)
-	config.Wrap(watched.wrap)
-	// Lines of text are what watchLog can read.
-	config.ContentType, config.AcceptContentTypes = "application/json", "application/json"
-	idle := inUse()
-	observer := live.New(live.Config{
-		Kubernetes: kubernetes.NewForConfigOrDie(config), OpenShiftConfig: configclient.NewForConfigOrDie(config),
-		OpenShiftOperator: operatorclient.NewForConfigOrDie(config), OpenShiftMachine: machineclient.NewForConfigOrDie(config),
-		Etcd: c.etcd, Clock: clock.RealClock{},
-	})
-	observer.Start(ctx)
-	var seen observe.Observation
-	c.wait("all is known", func() error {
-		seen = observer.Observe(ctx)
-		s := seen.Snapshot
-		if !s.MachineList.Holds() || !s.NodeList.Holds() || !s.MemberList.Holds() || !s.APIServers.Fails() {
-			return fmt.Errorf("machines %v, nodes %v, members %v, API servers %v, faults %v", s.MachineList, s.NodeList, s.MemberList, s.APIServers, seen.Faults)
+	config.Wrap(c.countWorkers)
+	cc := &controllercmd.ControllerContext{
+		Clock: clock.RealClock{}, KubeConfig: config, ProtoKubeConfig: config, OperatorNamespace: operatorNamespace,
+		EventRecorder: events.NewLoggingEventRecorder(identity, clock.RealClock{}),
+	}
+	etcd, silent := etcdclienttest.New(c.t, etcdclienttest.Options{}), errors.New("the host does not answer")
+	settings := operator.Settings{
+		Identity: identity, LeaseName: lease.DefaultName, Record: c.record, Health: health.New(health.Config{Clock: cc.Clock}),
+		Environment: operator.EnvironmentFrom(func(string) string { return "test" }),
+		Network: &operator.Network{
+			Etcd: etcdclient.Config{TLS: etcd.TLS(), Dial: etcd.Dial}, Metrics: metrics.NewKubeRegistry(),
+			AskHost:    func(context.Context, string) (facts.HostStatus, error) { return facts.HostStatus{}, silent },
+			AskLinks:   func(context.Context, []etcdclient.Member) []facts.Link { return nil },
+			AskVotes:   func(context.Context, string) (serve.Votes, error) { return serve.Votes{}, silent },
+			AskBackups: func(context.Context, string) (backup.Status, error) { return backup.Status{}, silent },
+			Meet:       func(context.Context, string, tls.Certificate) (*x509.Certificate, error) { return nil, silent },
+		},
+	}
+	var running sync.WaitGroup
+	c.t.Cleanup(running.Wait)
+	running.Go(func() {
+		if err := operator.Run(ctx, cc, settings); err != nil {
+			c.t.Errorf("run the operator: %v", err)
 		}
-		return nil
 	})
-	if n, m := len(seen.Objects.Nodes.Items), len(seen.Objects.Machines.Items); n != 3 || m != 3 {
-		c.t.Errorf("%s: %d Nodes and %d Machines are held, want 3 and 3", when, n, m)
+}
+
+// cordonAndWait returns when a pass has seen the cordon, and so all earlier changes of Nodes.
+func (c *cluster) cordonAndWait(name string) {
+	c.t.Helper()
+	if _, err := c.nodes.CoreV1().Nodes().Patch(c.t.Context(), name, types.MergePatchType, []byte(`{"spec":{"unschedulable":true}}`), metav1.PatchOptions{}); err != nil {
+		c.t.Fatal(err)
 	}
-	if others := len(seen.Objects.OtherNodes.Items) + len(seen.Objects.OtherMachines.Items); others > 0 {
-		c.t.Errorf("%s: %d others are held", when, others)
-	}
-	seen = observe.Observation{}
-	held := inUse() - idle
-	began := time.Now()
-	const observations = 20
-	for range observations {
-		observer.Observe(ctx)
-	}
-	c.t.Logf("%s: %d KiB of heap, one observation takes %s", when, held>>10, (time.Since(began) / observations).Round(time.Microsecond))
-	more(watched)
-	runtime.KeepAlive(observer)
-	return held
+	c.wait("a pass sees the cordon of "+name, func() error {
+		passes, err := os.ReadFile(c.record)
+		for line := range bytes.Lines(passes) {
+			var pass struct{ Snapshot facts.Snapshot }
+			if json.Unmarshal(line, &pass) != nil {
+				continue // It is being written.
+			}
+			if n := facts.NewView(&pass.Snapshot).Node(facts.NodeName(name)); n != nil && n.Cordoned {
+				return nil
+			}
+		}
+		return errors.Join(err, errors.New("none has"))
+	})
 }
 
 // inUse returns the bytes of the heap that are in use after garbage is gone, finalizers' included.
@@ -147,7 +189,7 @@ func inUse() int64 {
 	return int64(stats.HeapAlloc)
 }
 
-func workerName(i int) string { return fmt.Sprintf("worker-%04d", i) }
+func workerName(i int) string { return fmt.Sprintf("%s%04d", workerPrefix, i) }
 
 // host makes a Node and its Machine.
 func (c *cluster) host(name, address, label, role string) {
@@ -191,13 +233,6 @@ func (c *cluster) heartbeat(i int) {
 	}
 }
 
-func (c *cluster) cordon(name string) {
-	c.t.Helper()
-	if _, err := c.nodes.CoreV1().Nodes().Patch(c.t.Context(), name, types.MergePatchType, []byte(`{"spec":{"unschedulable":true}}`), metav1.PatchOptions{}); err != nil {
-		c.t.Fatal(err)
-	}
-}
-
 // each does something for every worker, several at a time.
 func (c *cluster) each(do func(int)) {
 	var tasks sync.WaitGroup
@@ -234,84 +269,28 @@ func (c *cluster) wait(what string, try func() error) {
 	}
 }
 
-// watchLog is what watches said, but for bookmarks, which come as time passes.
-type watchLog struct {
-	mu     sync.Mutex
-	bytes  int
-	events []string
-}
-
-func (t *watchLog) reset() {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.bytes, t.events = 0, nil
-}
-
-// sees succeeds once an event mentions a name.
-func (t *watchLog) sees(name string) func() error {
-	return func() error {
-		t.mu.Lock()
-		defer t.mu.Unlock()
-		for _, e := range t.events {
-			if strings.Contains(e, `"name":"`+name+`"`) {
-				return nil
-			}
-		}
-		return fmt.Errorf("%d events", len(t.events))
-	}
-}
-
-// report fails the test for every event that is about a worker.
-func (t *watchLog) report(test *testing.T, when string) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	test.Logf("%s: watches sent %d events in %d bytes", when, len(t.events), t.bytes)
-	others := 0
-	for _, e := range t.events {
-		if !strings.Contains(e, `"name":"master-0"`) {
-			others++
-		}
-	}
-	if others > 0 || len(t.events) != 1 {
-		test.Errorf("%s watches sent %d events, %d of them about others than the Node that was cordoned", when, len(t.events), others)
-	}
-}
-
-func (t *watchLog) wrap(next http.RoundTripper) http.RoundTripper {
+// countWorkers looks at every answer, also at those of watches.
+func (c *cluster) countWorkers(next http.RoundTripper) http.RoundTripper {
 	return roundTripper(func(r *http.Request) (*http.Response, error) {
 		answer, err := next.RoundTrip(r)
-		if err != nil || r.URL.Query().Get("watch") == "" {
-			return answer, err
+		if err == nil {
+			answer.Body = countingBody{answer.Body, &c.aboutWorkers}
 		}
-		reader, writer := io.Pipe()
-		body := answer.Body
-		answer.Body = struct {
-			io.Reader
-			io.Closer
-		}{io.TeeReader(body, writer), body}
-		go func() {
-			lines := bufio.NewReader(reader)
-			for {
-				line, err := lines.ReadBytes('\n')
-				t.note(line)
-				if err != nil {
-					return
-				}
-			}
-		}()
-		context.AfterFunc(r.Context(), func() { _ = writer.Close() })
-		return answer, nil
+		return answer, err
 	})
 }
 
-func (t *watchLog) note(line []byte) {
-	if len(bytes.TrimSpace(line)) == 0 || bytes.Contains(line, []byte(`"type":"BOOKMARK"`)) {
-		return
+type countingBody struct {
+	io.ReadCloser
+	aboutWorkers *atomic.Int64
+}
+
+func (b countingBody) Read(into []byte) (int, error) {
+	n, err := b.ReadCloser.Read(into)
+	if bytes.Contains(into[:n], []byte(workerPrefix)) {
+		b.aboutWorkers.Add(1)
 	}
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.bytes += len(line)
-	t.events = append(t.events, string(line))
+	return n, err
 }
 
 type roundTripper func(*http.Request) (*http.Response, error)
