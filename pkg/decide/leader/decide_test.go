@@ -103,13 +103,14 @@ func TestDecide(t *testing.T) {
 		"not while a member is listed twice": {
 			edits{func(w *world.World) { w.Members = append(w.Members, w.Members[1]) }}, "", reason.LeaderMoveWaits,
 		},
-		"not from a held node":         {edits{hold(a)}, "", reason.LeaderMoveHeld},
-		"not to a held node":           {edits{hold(c)}, "", reason.LeaderMoveHeld},
-		"after a hold":                 {edits{func(w *world.World) { w.Hold = facts.Hold{Value: "over"} }}, c, moves},
-		"again after 30 minutes":       {edits{left(a, 30*time.Minute)}, c, moves},
-		"past a disk that it has left": {edits{left(c, day-1)}, b, moves},
-		"back after a day":             {edits{left(c, day)}, c, moves},
-		"not back within a day":        {edits{left(b, time.Hour), left(c, day-1)}, "", reason.LeaderDoesNotMoveBack},
+		"from a hung disk, despite a hold": {edits{hold(a), world.Member(a, func(m *facts.Member) { m.Weakness = facts.WeakHungDisk })}, c, reason.LeaderLeavesFailingDisk},
+		"not from a held node":             {edits{hold(a)}, "", reason.LeaderMoveHeld},
+		"not to a held node":               {edits{hold(c)}, "", reason.LeaderMoveHeld},
+		"after a hold":                     {edits{func(w *world.World) { w.Hold = facts.Hold{Value: "over"} }}, c, moves},
+		"again after 30 minutes":           {edits{left(a, 30*time.Minute)}, c, moves},
+		"past a disk that it has left":     {edits{left(c, day-1)}, b, moves},
+		"back after a day":                 {edits{left(c, day)}, c, moves},
+		"not back within a day":            {edits{left(b, time.Hour), left(c, day-1)}, "", reason.LeaderDoesNotMoveBack},
 	}
 	for name, o := range obstacles {
 		rows["not while "+name] = row{edits{o.edit}, "", o.says}
