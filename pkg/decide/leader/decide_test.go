@@ -103,7 +103,7 @@ func TestDecide(t *testing.T) {
 		"not while a member is listed twice": {
 			edits{func(w *world.World) { w.Members = append(w.Members, w.Members[1]) }}, "", reason.LeaderMoveWaits,
 		},
-		"from a hung disk, despite a hold": {edits{hold(a), world.Member(a, func(m *facts.Member) { m.Weakness = facts.WeakHungDisk })}, c, reason.LeaderLeavesFailingDisk},
+		"from a hung disk, despite a hold": {edits{hold(a), world.Member(a, func(m *facts.Member) { m.Weakness = facts.WeakHungDisk })}, b, reason.LeaderLeavesFailingDisk},
 		"not from a held node":             {edits{hold(a)}, "", reason.LeaderMoveHeld},
 		"not to a held node":               {edits{hold(c)}, "", reason.LeaderMoveHeld},
 		"after a hold":                     {edits{func(w *world.World) { w.Hold = facts.Hold{Value: "over"} }}, c, moves},
