@@ -46,7 +46,7 @@ func weaknesses(h world.Host) map[string]world.Edit {
 		"is too slow":              weak(facts.WeakSlowDisk, h),
 		"is full":                  weak(facts.WeakFullDisk, h),
 		"take 500 ms or more":      syncs(facts.TooSlowSync, facts.TooSlowSync, h),
-		"within the last 2 minutes":   syncs(time.Millisecond, facts.TooSlowSync, h),
+		"within the last minute":   syncs(time.Millisecond, facts.TooSlowSync, h),
 		"has less than the 128 MB": free(facts.MinFreeBytes-1, h),
 	}
 }

@@ -91,7 +91,7 @@ func shipped() code {
 		start: start.Decide, superseded: start.Superseded, restore: restore.Decide,
 		phases: restore.Phases(), keys: restore.PlanKeys, first: restore.FirstRevision,
 		fence: func(f start.Fence) (later, silent string) {
-			later, silent, _ = f.Holds()
+			later, silent, _ = f.WaitsFor()
 			return later, silent
 		},
 		membership: func(s facts.Snapshot) membership.Decision { return decide.About(s).Membership },

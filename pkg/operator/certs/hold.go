@@ -14,7 +14,7 @@ import (
 
 // holdsIn returns the holds that are in force.
 func holdsIn(p *pass.Pass) (all []facts.Hold) {
-	for _, h := range facts.NewView(&p.Snapshot).Holds() {
+	for _, h := range facts.NewView(&p.Snapshot).AdminHolds() {
 		if h.InForce {
 			all = append(all, *h)
 		}

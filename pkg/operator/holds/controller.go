@@ -18,7 +18,7 @@ const Name = "EtcdHold"
 func New() pass.Controller { return pass.Controller{Name: Name, Act: act, Conditions: conditions} }
 
 func act(_ context.Context, p *pass.Pass) (r pass.Result) {
-	for _, h := range facts.NewView(&p.Snapshot).Holds() {
+	for _, h := range facts.NewView(&p.Snapshot).AdminHolds() {
 		r.Findings = append(r.Findings, pass.Say(decide.AboutHold(h))...)
 		if !h.Changes.IsZero() && (r.Next.IsZero() || h.Changes.Before(r.Next)) {
 			r.Next = h.Changes
@@ -32,7 +32,7 @@ func conditions(p *pass.Pass, degraded, _ []pass.Line) []operatorv1.OperatorCond
 		return nil
 	}
 	var inForce, others []pass.Line
-	for _, h := range facts.NewView(&p.Snapshot).Holds() {
+	for _, h := range facts.NewView(&p.Snapshot).AdminHolds() {
 		if line := pass.Say(decide.AboutHold(h)); h.InForce {
 			inForce = append(inForce, line...)
 		} else {
