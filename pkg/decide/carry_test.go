@@ -38,16 +38,16 @@ func free(bytes int64, h world.Host) world.Edit {
 // weaknesses are all ways in which a member that answers cannot carry the quorum, by the words that name them.
 func weaknesses(h world.Host) map[string]world.Edit {
 	return map[string]world.Edit{
-		"is still starting":        weak(facts.WeakStarting, h),
-		"away or slow":             weak(facts.WeakRecovering, h),
-		"several times":            weak(facts.WeakUnsteady, h),
-		"failed to serve":          weak("OfALaterRelease", h),
-		"no WAL sync finishes":     weak(facts.WeakHungDisk, h),
-		"is too slow":              weak(facts.WeakSlowDisk, h),
-		"is full":                  weak(facts.WeakFullDisk, h),
-		"take 500 ms or more":      syncs(facts.TooSlowSync, facts.TooSlowSync, h),
-		"within the last minute":   syncs(time.Millisecond, facts.TooSlowSync, h),
-		"has less than the 128 MB": free(facts.MinFreeBytes-1, h),
+		"is still starting":         weak(facts.WeakStarting, h),
+		"away or slow":              weak(facts.WeakRecovering, h),
+		"several times":             weak(facts.WeakUnsteady, h),
+		"failed to serve":           weak("OfALaterRelease", h),
+		"no WAL sync finishes":      weak(facts.WeakHungDisk, h),
+		"is too slow":               weak(facts.WeakSlowDisk, h),
+		"is full":                   weak(facts.WeakFullDisk, h),
+		"take 500 ms or more":       syncs(facts.TooSlowSync, facts.TooSlowSync, h),
+		"within the last 2 minutes": syncs(time.Millisecond, facts.TooSlowSync, h),
+		"has less than the 128 MB":  free(facts.MinFreeBytes-1, h),
 	}
 }
 
