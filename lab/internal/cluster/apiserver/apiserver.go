@@ -111,7 +111,9 @@ func ControllerManagerArguments(files Files, kubeconfig, folder string, services
 		"kube-controller-manager",
 		"--kubeconfig=" + kubeconfig,
 		"--controllers=" + strings.Join(controllers, ","),
-		"--leader-elect=false",
+		// As on OpenShift, it exits in an outage of the API. If it stayed, it would blame the Nodes for their missed heartbeats.
+		"--leader-elect-renew-deadline=12s",
+		"--leader-elect-retry-period=3s",
 		"--use-service-account-credentials",
 		"--service-account-private-key-file=" + files.TokenKey(),
 		"--root-ca-file=" + files.KubeAuthority(),

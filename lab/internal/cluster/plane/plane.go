@@ -562,12 +562,24 @@ func (p *Plane) startAPIServer(ctx context.Context) error {
 	if err := p.startScheduler(); err != nil {
 		return err
 	}
-	return p.start(&child{
-		name:        "kube-controller-manager",
-		program:     "kubernetes",
-		arguments:   p.controllerManagerArguments(),
-		environment: []string{"GOGC=50"},
-	}, p.fail)
+	return p.startControllerManager()
+}
+
+// startControllerManager starts it again, as a kubelet would, when it exits because the API was away.
+func (p *Plane) startControllerManager() error {
+	const name = "kube-controller-manager"
+	manager := &child{name: name, program: "kubernetes", arguments: p.controllerManagerArguments(), environment: []string{"GOGC=50"}}
+	return p.start(manager, func(err error) {
+		// Its controllers go on logging while it exits.
+		tail := process.Tail(p.logPath(name), 100)
+		lostAPI := strings.Contains(tail, "leaderelection lost") || strings.Contains(tail, "failed to wait for apiserver")
+		if crash, ok := errors.AsType[*CrashError](err); ok && crash.ExitCode == 1 && lostAPI {
+			err = p.startControllerManager()
+		}
+		if err != nil {
+			p.fail(err)
+		}
+	})
 }
 
 // startScheduler starts it again, as a kubelet would, when it exits because a restore has moved a pod.
