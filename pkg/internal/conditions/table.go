@@ -89,6 +89,7 @@ var Groups = []Group{
 	}},
 	{"Others", []Entry{
 		{"EtcdRestoreProgressing", noteIfTrue, 0, "a [restored cluster](#restores) is regaining its members"},
+		// A stranger at an old address makes it Unknown, and must not block upgrades.
 		{"EtcdFormerClusterDegraded", warnIfTrue, NoInertia | Urgent | UnknownPasses,
 			"there is a [split brain](restore.md#avoid-a-split-brain) after a restore. It is Unknown if the operator cannot rule one " +
 				"out; the ClusterOperator then shows the message, and is not Degraded"},

@@ -54,8 +54,7 @@ const (
 	machineNamespace  = "openshift-machine-api"
 	operatorNamespace = "openshift-etcd-operator"
 	workerPrefix      = "worker-"
-	// allowedHeap leaves room for what a running operator allocates anyway. A cache of the workers needs five times as much.
-	allowedHeap = 4 << 20
+	allowedHeap       = 1 << 20
 	// patience is generous: a busy machine is no fault.
 	patience = 3 * time.Minute
 )
