@@ -518,6 +518,12 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 				f.Processes = slices.DeleteFunc(slices.Clone(f.Processes), func(p facts.Process) bool { return p.Member != "ma" })
 			})
 		}, leaves, Broken, "with 1 others of 3 voters"},
+		"two voters that are restarted at once, while the third still lists members": {nil, func(w *world) {
+			w.rollOut("mb", "mc")
+			w.change(11*second, 15*second, func(f *facts.Facts) {
+				f.Processes = slices.DeleteFunc(slices.Clone(f.Processes), func(p facts.Process) bool { return p.Member != "ma" })
+			})
+		}, leaves, Broken, "with 1 others of 3 voters"},
 		"processes that nobody saw": {nil, func(w *world) {
 			w.change(0, time.Hour, func(f *facts.Facts) { f.Processes = nil })
 		}, restarted, NotProven, "no process of etcd was seen"},

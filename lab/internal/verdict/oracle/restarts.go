@@ -20,8 +20,6 @@ type restart struct {
 	voter facts.Member
 	// sample is the first one with it.
 	sample facts.Facts
-	// since is when members were last seen before that.
-	since time.Duration
 	// ran is when the process before was last seen.
 	ran time.Duration
 	// movedTo is the address that its Node had then, if the process had begun with another.
@@ -34,7 +32,6 @@ func (r restart) String() string { return r.voter.Name + " at " + seconds(r.samp
 func (j *judge) findRestarts() (restarts []restart, processes int) {
 	running, seen := map[string]facts.Process{}, map[facts.Process]bool{}
 	ran, moved, began := map[string]time.Duration{}, map[string]string{}, origins{}
-	var since time.Duration
 	for _, f := range j.fresh(false) {
 		for _, m := range f.Members {
 			now, before := f.Process(m.Name), running[m.Name]
@@ -47,11 +44,10 @@ func (j *judge) findRestarts() (restarts []restart, processes int) {
 			}
 			seen[now], running[m.Name] = true, now
 			if before.PID != 0 && before != now && m.Voter {
-				restarts = append(restarts, restart{m, f, since, ran[m.Name], moved[m.Name]})
+				restarts = append(restarts, restart{m, f, ran[m.Name], moved[m.Name]})
 			}
 			ran[m.Name], moved[m.Name] = f.At, began.movedTo(f, m)
 		}
-		since = f.At
 	}
 	return restarts, len(seen)
 }
@@ -149,11 +145,11 @@ func (j *judge) cutOffDuring(r restart, other facts.Member) bool {
 		})
 }
 
-// endedWith reports whether another member had no process while the restarted one had none. If both are
-// needed for quorum, nobody lists members until they are back, and healthy.
+// endedWith reports whether another voter had no process while the restarted one had none. Both may be back,
+// and healthy, in the same sample.
 func (j *judge) endedWith(r restart, other string) bool {
-	return slices.ContainsFunc(j.Facts, func(f facts.Facts) bool {
-		return r.since < f.At && f.At < r.sample.At && f.Process(r.voter.Name).PID == 0 && f.Process(other).PID == 0
+	return j.sampleAt(r.ran).Member(other).Voter && slices.ContainsFunc(j.Facts, func(f facts.Facts) bool {
+		return r.ran < f.At && f.At < r.sample.At && f.Process(r.voter.Name).PID == 0 && f.Process(other).PID == 0
 	})
 }
 
