@@ -71,7 +71,7 @@
   changes:
   - function: pkg/decide/rollout.revisionNode.lostManifest
     begin: return false
-  breaks: wait until healthyVoters == 3 and all(revisions, .current == 1 and .target == 0)
+  breaks: Reason:ManifestMovedAway
 - scenario: lost-manifest
   rule: R13.4
   about: a manifest is put back at once
@@ -157,8 +157,7 @@
   changes:
   - function: pkg/decide/membership.draft.checkMembersForAdd
     begin: &nobody "p = &draft{View: &facts.View{}}"
-  # etcd itself refuses the second learner until the first has started.
-  breaks: which has no vote yet
+  breaks: there is one learner at a time [R5.1]
 - scenario: dead-host
   rule: R6.1
   about: a dead member waits for its replacement, which cannot join beside it
@@ -201,8 +200,8 @@
   changes:
   - function: pkg/decide/hook.decideStripped
     begin: return decideLive(machine)
-  # It may be back between two readings of the Machine. The operator's own record always shows it.
-  breaks: gains the hook, and is deleting
+  # It is mostly back between two readings of the Machine, so the step after the removal fails.
+  breaks: '").hooked'
 - scenario: cluster-api
   rule: R4.9
   about: a Machine gets no pre-terminate hook, so nothing holds its host where Cluster API skips the drain
@@ -216,7 +215,7 @@
   changes:
   - function: pkg/decide/hook.decideStripped
     begin: return decideLive(machine)
-  breaks: gains the hook, and is deleting
+  breaks: '").hooked'
 - scenario: two-addresses
   rule: R3
   about: only the first address of a Machine says which member it hosts
@@ -256,7 +255,7 @@
   changes:
   - function: pkg/decide/facts.Snapshot.MayBeInstalling
     begin: return false
-  breaks: no healthy voter is removed while an install is in flight [R6.2]
+  breaks: "did not hold all the time: member("
 - scenario: two-voters-left-no-drain
   rule: R7.2
   about: the budget has no floor of a quorum
@@ -285,7 +284,7 @@
   changes:
   - function: pkg/decide/guard.draft.surplusIsLeaving
     begin: return false
-  breaks: was not refused
+  breaks: no guard is removed while the old member is there
 - scenario: set-rolling-update
   rule: R4.4
   about: the hook of a deleting Machine is removed while it hosts a member
@@ -327,7 +326,10 @@
   - &any-index
     function: pkg/decide/membership.draft.checkLearnerCaughtUp
     begin: return reason.Finding{}
-  breaks: though it did not know that the learner is well
+  - function: pkg/decide/membership.draft.checkGateAllowsVote
+    begin: return reason.Finding{}
+  # etcd itself refuses a learner that has fallen behind, and the condition then quotes etcd.
+  breaks: Contains:learner master-3 is not healthy
 - scenario: foreign-hook
   rule: R4.5
   about: a hook is removed with all others beside it
@@ -346,8 +348,11 @@
   rule: R6.8
   about: a revision is waited for that can never come to a lost node
   changes:
-  - function: pkg/decide/facts.LostForGood
-    begin: return false
+  - function: pkg/decide/gate.question.checkNoInstall
+    begin: |
+      if q.subject.NodePresent() && q.subject.Node.Etcd.Revision != q.LatestRevision {
+        return q.aboutMember(reason.WaitingForInstall)
+      }
   breaks: is gone [L1]
 - scenario: rollouts-stuck-on-a-lost-node
   rule: R6.2
@@ -889,7 +894,8 @@
   changes:
   - function: pkg/decide/facts.Snapshot.Linked
     begin: return True
-  breaks: 'did not hold all the time: member("master-3").learner'
+  # etcd itself refuses a learner that has fallen behind, and the condition then quotes etcd.
+  breaks: Contains:learner master-3 is not healthy
 - scenario: new-address-waits
   rule: R5.5
   about: a voter is restarted for a new address at once
