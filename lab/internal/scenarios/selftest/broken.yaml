@@ -132,7 +132,7 @@
     begin: return true
   - function: pkg/decide/gate.question.checkPeerLinks
     begin: return reason.Finding{}
-  breaks: "did not hold all the time"
+  breaks: nothing is installed
 - scenario: rotate-signer
   rule: R14.3
   about: certificates are issued from a new signer before anybody trusts it
