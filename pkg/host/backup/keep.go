@@ -52,7 +52,7 @@ func Keep(ctx context.Context, c Config, folder string) {
 	for began := time.Now(); ctx.Err() == nil; {
 		from := c.ask(ctx, client)
 		from.heldSince = heldSince
-		pause := checkInterval(from.Member, time.Since(began))
+		pause := checkInterval(from, time.Since(began))
 		err := c.backUpIfDue(ctx, from, folder)
 		if errors.Is(err, errHeld) {
 			heldSince, pause, err = cmp.Or(heldSince, c.Now()), checkWhileHeld, nil
@@ -78,8 +78,9 @@ func Keep(ctx context.Context, c Config, folder string) {
 }
 
 // checkInterval keeps a new member from being reported as stopped, and without a backup, long after it has joined.
-func checkInterval(m decide.Member, running time.Duration) time.Duration {
-	if !m.Current.Holds() && running < startupTime {
+// Likewise, the backup of a new etcd fails only until its first write.
+func checkInterval(from source, running time.Duration) time.Duration {
+	if (!from.Current.Holds() || from.empty) && running < startupTime {
 		return checkDuringStartup
 	}
 	return checkEvery

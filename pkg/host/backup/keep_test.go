@@ -234,14 +234,16 @@ func TestBackupsGoIntoTheFolderThatTheFormerOperatorMade(t *testing.T) {
 func TestOnlyAStartingMemberIsCheckedOften(t *testing.T) {
 	for name, test := range map[string]struct {
 		member        decide.Member
+		empty         bool
 		running, want time.Duration
 	}{
-		"not started yet": {decide.Member{}, 0, 5 * time.Second},
-		"a learner":       {decide.Member{Runs: facts.True}, time.Minute, 5 * time.Second},
-		"a voter":         {decide.Member{Runs: facts.True, Current: facts.True}, 0, time.Minute},
-		"down for long":   {decide.Member{}, time.Hour, time.Minute},
+		"not started yet": {decide.Member{}, false, 0, 5 * time.Second},
+		"a learner":       {decide.Member{Runs: facts.True}, false, time.Minute, 5 * time.Second},
+		"a voter":         {decide.Member{Runs: facts.True, Current: facts.True}, false, 0, time.Minute},
+		"never written":   {decide.Member{Runs: facts.True, Current: facts.True}, true, 0, 5 * time.Second},
+		"down for long":   {decide.Member{}, false, time.Hour, time.Minute},
 	} {
-		if got := checkInterval(test.member, test.running); got != test.want {
+		if got := checkInterval(source{Member: test.member, empty: test.empty}, test.running); got != test.want {
 			t.Errorf("%s: checked every %s, want %s", name, got, test.want)
 		}
 	}
