@@ -180,19 +180,19 @@
   breaks: is gone [L1]
 - scenario: operator-killed
   rule: R4.4
-  about: the hook is removed only by the process that saw the member, and so by none after a restart
+  about: the hook is removed only by a process that saw the deletion begin, and so by none after a restart
   changes:
   - function: pkg/decide/hook.decideHook
     begin: |
-      if hosting.Holds() {
-        hosted.Store(machine.UID, true)
-      } else if _, seen := hosted.Load(machine.UID); !seen {
+      if !machine.Deleting {
+        seenLive.Store(machine.UID, true)
+      } else if _, seen := seenLive.Load(machine.UID); !seen {
         hosting = facts.Unknown
       }
     beside: |
       import "sync"
 
-      var hosted sync.Map
+      var seenLive sync.Map
   breaks: is gone [L1]
 - scenario: escape-hatch
   rule: R4.3
