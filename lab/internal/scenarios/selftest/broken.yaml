@@ -201,7 +201,7 @@
   - function: pkg/decide/hook.decideStripped
     begin: return decideLive(machine)
   # It is mostly back between two readings of the Machine, so the step after the removal fails.
-  breaks: '").hooked'
+  breaks: '").hooked: not so within 10s'
 - scenario: cluster-api
   rule: R4.9
   about: a Machine gets no pre-terminate hook, so nothing holds its host where Cluster API skips the drain
@@ -215,7 +215,7 @@
   changes:
   - function: pkg/decide/hook.decideStripped
     begin: return decideLive(machine)
-  breaks: '").hooked'
+  breaks: '").hooked and node('
 - scenario: two-addresses
   rule: R3
   about: only the first address of a Machine says which member it hosts
@@ -894,8 +894,7 @@
   changes:
   - function: pkg/decide/facts.Snapshot.Linked
     begin: return True
-  # etcd itself refuses a learner that has fallen behind, and the condition then quotes etcd.
-  breaks: Contains:learner master-3 is not healthy
+  breaks: 'did not hold all the time: member("master-3").learner'
 - scenario: new-address-waits
   rule: R5.5
   about: a voter is restarted for a new address at once
