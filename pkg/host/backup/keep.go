@@ -21,7 +21,7 @@ import (
 
 const (
 	checkEvery, checkWhileHeld = time.Minute, 15 * time.Second
-	// For startupTime after the container has started, a member that does not serve yet is checked more often.
+	// For startupTime after the container has started, a member that does not serve yet, or is empty, is checked more often.
 	startupTime, checkDuringStartup = 5 * time.Minute, 5 * time.Second
 	// retryAfter is the time after a backup that failed: another may take as much of the disk.
 	retryAfter = timeouts.BackupRetry
