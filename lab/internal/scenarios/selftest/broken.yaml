@@ -400,6 +400,8 @@
       c.mu.Unlock()
   - function: pkg/decide/gate.question.checkNoInstall
     begin: return reason.Finding{}
+  - function: pkg/decide/membership.draft.checkAPIServerEndpoints
+    begin: return reason.Finding{}
   breaks: nobody is removed while the operator cannot see the API server
 - scenario: ipv6
   rule: R11
