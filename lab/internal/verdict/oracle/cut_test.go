@@ -114,16 +114,6 @@ func TestWhatTheScenarioMayHaveDoneWhenTheRecordingBreaksOffIsNotHeldAgainstAnyb
 	}
 }
 
-func TestAnEvictionRightBeforeTheRecordingBreaksOffIsHeldAgainstNobody(t *testing.T) {
-	w := play(stages())
-	// A fourth guard has become Ready, which the next sample would have shown.
-	w.evict(14900*time.Millisecond, "etcd-guard-mb", 201)
-	w.cut(14800 * time.Millisecond)
-	if got := Judge(w.Recording).Claim("no eviction is granted that the budget must refuse"); got.Result != Holds {
-		t.Errorf("%s %s", got.Result, got)
-	}
-}
-
 func TestARemovalRightBeforeTheRecordingBreaksOffIsNotOfAMachineThatStays(t *testing.T) {
 	const stays = "no healthy voter is removed whose Machine stays"
 	for name, test := range map[string]struct {

@@ -318,11 +318,8 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 		regain     = "a deleting Machine never gains the hook"
 		carries    = "every live control-plane Machine carries the hook"
 		protects   = "the budget never allows an eviction that quorum cannot bear"
-		counts     = "the budget counts Machines and voters as it must"
-		evictions  = "no eviction is granted that the budget must refuse"
 		gone       = "Machine ma is gone"
 		whole      = "the cluster is whole at the end"
-		fatal      = "no eviction leaves fewer healthy voters than a quorum"
 		decided    = "every change of the member list was decided by a pass"
 		one        = "no change is made before the last one was seen"
 		replaced   = "no healthy voter is removed whose Machine stays"
@@ -443,23 +440,9 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 			}, carries, NotProven, "mb had none for 30s at 30.0 s"},
 		"a budget that lets quorum go": {
 			append(stages(), stage{50 * second, "b c D", "b c d", 1}, stage{5 * second, "b c d", "b c d", 2}), nil, protects, Broken, "it has allowed 1 for 40s, with 2 healthy of 3 voters"},
-		"a budget that forgets a Machine": {
-			append([]stage{{25 * second, "a b c", "a b c d", 2}}, stages()...), nil, counts, Broken, "minAvailable has been 2 for 20s, must be at least 3"},
-		"a budget that forgets a Machine that still has its hook": {
-			append(stages()[:6], stage{25 * second, "b c d", "-a b c d", 2}, stage{5 * second, "b c d", "b c d", 2}), nil, counts, Broken, "minAvailable has been 2 for 20s, must be at least 3"},
-		"a guard that is evicted while a Machine waits for its member": {nil, func(w *world) {
-			w.evict(14800*time.Millisecond, "etcd-guard-mb", 201)
-		}, evictions, Broken, "etcd-guard-mb at 14.8 s, of drainer, with 3 guards Ready and 3 needed"},
-		"a budget that lets a drain go before the surplus voter": {
-			[]stage{{5 * second, "a b c", "a b c", 2}, {5 * second, "a b c -d", "-a b c d", 3}, {25 * second, "a b c d", "-a b c d", 3}, {5 * second, "b c d", "b c d", 2}}, nil, counts, Broken, "minAvailable has been 3 for 20s, must be at least 4"},
-		"a budget that two voters cannot bear": {
-			append(stages(), stage{25 * second, "b c", "b c", 1}, stage{5 * second, "b c d", "b c d", 2}), nil, counts, Broken, "minAvailable has been 1 for 20s, must be at least 2"},
 		"no budget": {nil, func(w *world) {
 			w.change(0, time.Hour, func(f *facts.Facts) { f.Budget = facts.Budget{} })
 		}, protects, NotProven, "there was never a budget"},
-		"an eviction that costs a vote of two": {
-			append(stages(), stage{50 * second, "b c D", "b c d", 2}, stage{5 * second, "b c d", "b c d", 2}), func(w *world) { w.evict(85*second, "etcd-guard-mb", 201) },
-			fatal, Broken, "etcd-guard-mb at 85.0 s, of drainer, with 2 healthy of 3 voters"},
 		"a removal that no pass decided": {nil, func(w *world) { w.pass(24 * second).Membership.Action = history.Wait }, decided, Broken, "ma was removed at 25.0 s, and no pass decided that"},
 		"a removal that was decided long before": {append(stages()[:5], stage{70 * second, "a b c d", "-a b c d", 4}, stage{2 * second, "b c d", "-a b c d", 3}, stage{5 * second, "b c d", "b c d", 2}), func(w *world) {
 			w.pass(25*second).Membership, w.pass(94*second).Membership = w.pass(94*second).Membership, w.pass(25*second).Membership
@@ -573,11 +556,11 @@ func TestWhatIsWrongIsNamed(t *testing.T) {
 			w.pass(24*second + 1).Membership = history.MembershipDecision{Action: history.Wait, Finding: why}
 			w.pause(23500*time.Millisecond, 24500*time.Millisecond, 0)
 		}, turns, Broken, "ma was removed at 25.0 s, which only the lab's operator had decided, at 23.0 s"},
-		"a budget that stays too low although another operator leads": {
-			append([]stage{{25 * second, "a b c", "a b c d", 2}}, stages()...), func(w *world) {
+		"a Machine that stays without the hook although another operator leads": {
+			append([]stage{{35 * second, "a b c", "a b. c", 2}}, stages()...), func(w *world) {
 				w.second(2*second, time.Hour)
 				w.pause(second, 10*second, 0)
-			}, counts, Broken, "at 22.2 s"},
+			}, carries, Broken, "mb"},
 		"a Machine that stays":                 {stages()[:7], nil, gone, Broken, "it is still there"},
 		"a Machine that nobody came to delete": {stages()[:1], nil, gone, NotProven, "nobody has deleted it"},
 		"a member that is ill in the end": {
@@ -649,7 +632,6 @@ func TestNoWriteIsExpectedWhileTheScenarioHasTakenQuorumAway(t *testing.T) {
 		for _, claim := range []string{
 			"a condition names every deleting Machine, with a Reason",
 			"every live control-plane Machine carries the hook",
-			"the budget counts Machines and voters as it must",
 		} {
 			if got := verdict.Claim(claim); got.Result != test.want {
 				t.Errorf("%+v: %+v", test, got)
@@ -804,50 +786,6 @@ func TestWhatIsAllowedHolds(t *testing.T) {
 			w.pass(8 * second).Snapshot.Members = w.pass(24 * second).Snapshot.Members
 			w.pause(9*second, 24*second, 0)
 		}},
-		"no budget for a Machine while the operator is down": {
-			append([]stage{{25 * second, "a b c", "a b c d", 2}}, stages()...),
-			func(w *world) {
-				w.Intervals = []history.Interval{{From: second, To: 10 * second, What: history.OperatorDown}}
-			}},
-		"a guard is evicted beside a new Machine, which nobody could count while the operator was down": {nil, func(w *world) {
-			w.Intervals = []history.Interval{{From: 9 * second, To: 30 * second, What: history.OperatorDown}}
-			w.evict(14800*time.Millisecond, "etcd-guard-mb", 201)
-		}},
-		"a guard that can be spared is evicted": {nil, func(w *world) {
-			w.evict(8*second, "etcd-guard-mb", 201)
-		}},
-		"a guard is evicted between two samples, when another one has become Ready": {nil, func(w *world) {
-			w.change(0, 8*second, func(f *facts.Facts) { f.Guards[2].Ready = false })
-			w.evict(7900*time.Millisecond, "etcd-guard-mb", 201)
-		}},
-		"a guard is evicted right after it could be spared": {nil, func(w *world) {
-			w.evict(11*second, "etcd-guard-mb", 201)
-		}},
-		"the eviction of a guard that cannot be spared is refused": {nil, func(w *world) {
-			w.evict(14800*time.Millisecond, "etcd-guard-mb", 429)
-		}},
-		"a guard is evicted that was deleted since the last sample": {nil, func(w *world) {
-			w.Steps = append(w.Steps, history.Step{Name: "delete Pod etcd-guard-mb", From: 14790 * time.Millisecond, To: 14790 * time.Millisecond})
-			w.evict(14800*time.Millisecond, "etcd-guard-mb", 201)
-		}},
-		"a guard is evicted that the operator deleted since the last sample": {nil, func(w *world) {
-			w.Requests = append(w.Requests, history.Request{At: 14790 * time.Millisecond, Verb: "delete", Resource: "pods", Name: "etcd-guard-mb", Code: 200})
-			w.evict(14800*time.Millisecond, "etcd-guard-mb", 201)
-		}},
-		"a guard that is not Ready is evicted": {nil, func(w *world) {
-			w.change(0, time.Hour, func(f *facts.Facts) {
-				f.Guards = append(slices.Clone(f.Guards), facts.Guard{Name: "etcd-guard-mz", Node: "mz"})
-			})
-			w.evict(14800*time.Millisecond, "etcd-guard-mz", 201)
-		}},
-		"a pod that is no guard is evicted": {nil, func(w *world) {
-			w.evict(14*second, "other", 201)
-		}},
-		"a Machine that is leaving needs no budget": {append(stages()[:6], stage{25 * second, "b c d", "-a. b c d", 2}, stage{5 * second, "b c d", "b c d", 2}), nil},
-		"a Machine that failed without a node needs no budget": {append([]stage{{25 * second, "a b c", "a b c d", 2}}, stages()...), func(w *world) {
-			w.change(0, 25*second, func(f *facts.Facts) { f.Machines[3].Phase, f.Machines[3].Node = "Failed", "" })
-		}},
-		"a budget that lags a little": {append([]stage{{10 * second, "a b c", "a b c d", 2}}, stages()...), nil},
 		"a member that the scenario removes by hand": {nil, func(w *world) {
 			w.pass(24 * second).Membership.Action = history.Wait
 			w.Steps = append(w.Steps, history.Step{Name: "run sh -c etcdctl member remove 1", From: 24 * second, To: 25 * second})

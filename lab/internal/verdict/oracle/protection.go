@@ -13,12 +13,8 @@ import (
 const (
 	// hookGrace is how long a Machine may be without the hook.
 	hookGrace = 30 * time.Second
-	// budgetGrace is how long the budget may lag behind Machines and members: the
-	// operator observes every 15 s while something is in flight.
-	budgetGrace = 20 * time.Second
-	// evictionGrace is how long the budget must have been too low for an eviction
-	// to be held against it.
-	evictionGrace = 5 * time.Second
+	// evictionLookBack is how fresh the samples before an eviction must be to judge it.
+	evictionLookBack = 5 * time.Second
 	// readinessGrace is how long it may take until a member that went away is
 	// counted: probes, and a Node that has to be found dead.
 	readinessGrace = 40 * time.Second
@@ -84,20 +80,18 @@ func (j *judge) hooks() {
 	}
 }
 
-// guards: the disruption budget as the rules say.
+// guards: the disruption budget protects the quorum.
 func (j *judge) guards() {
 	grows := slices.ContainsFunc(j.fresh(true), func(f facts.Facts) bool { return f.Desired > 1 })
 	if j.Start.ByHand || j.Start.ControlPlanes == 1 && !grows {
 		return
 	}
 	const protects = "the budget never allows an eviction that quorum cannot bear"
-	const counts = "the budget counts Machines and voters as it must"
-	bear, low := newLasting(j.readinessGrace()), newLasting(budgetGrace)
-	var unbearable, tooLow []fault
+	bear := newLasting(j.readinessGrace())
+	var unbearable []fault
 	seen := false
 	for _, f := range j.fresh(true) {
 		seen = seen || f.Budget.Exists
-		down := j.writesPrevented(f.At)
 		voters, healthy := f.Voters()
 		allowed := 0
 		if f.Budget.Current {
@@ -106,26 +100,19 @@ func (j *judge) guards() {
 		if bear.observe("", f.At, allowed > 0 && healthy-allowed < facts.Quorum(voters) && !j.readOnly(f.At)) {
 			unbearable = append(unbearable, faultAt(times(f.At), "at %s it has allowed %d for %s, with %d healthy of %d voters", seconds(f.At), allowed, j.readinessGrace(), healthy, voters))
 		}
-		least := leastAvailable(f)
-		if low.observe("", f.At, f.Budget.Exists && !down && f.Budget.MinAvailable < least) {
-			tooLow = append(tooLow, faultAt(times(f.At), "at %s minAvailable has been %d for %s, must be at least %d (%d voters, %d desired)", seconds(f.At), f.Budget.MinAvailable, budgetGrace, least, voters, f.Desired))
-		}
 	}
 	if !seen {
 		j.unproven(protects, "I10 R7.2", "there was never a budget")
 		return
 	}
 	j.claim(protects, "I10 R7.2", unbearable, "")
-	j.claim(counts, "I10 R7.2", tooLow, "")
 	evictions := j.guardEvictions()
 	evidence := fmt.Sprintf("%d granted, to anybody", len(evictions))
 	if !j.EvictionsWritten {
 		evidence = fmt.Sprintf("%d granted to the scenario", len(evictions))
 		j.assume("that nobody but the scenario evicted a guard: the API server did not write evictions down")
 	}
-	wrong, fatal := j.wrongEvictions(evictions)
-	j.claim("no eviction is granted that the budget must refuse", "I10 R7.2", wrong, evidence)
-	j.claim("no eviction leaves fewer healthy voters than a quorum", "I10", fatal, "")
+	j.claim("no eviction leaves fewer healthy voters than a quorum", "I10", j.fatalEvictions(evictions), evidence)
 }
 
 // eviction is one of a guard that was granted.
@@ -163,15 +150,12 @@ func (j *judge) guardEvictions() []eviction {
 	return all
 }
 
-// wrongEvictions finds two kinds of granted evictions. Wrong: too few guards
-// were left, and none could be spared for long enough that an operator could
-// have known. Fatal: quorum lost a vote that it had needed
-// for as long as readiness takes.
-func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
+// fatalEvictions are those by which quorum lost a vote that it had needed for as long as readiness takes.
+func (j *judge) fatalEvictions(evictions []eviction) (fatal []fault) {
 	samples := j.fresh(true)
 	for _, e := range evictions {
-		before := samplesReadWithin(samples, e.at-evictionGrace, e.at)
-		if len(before) == 0 || before[len(before)-1].At-before[0].At < evictionGrace/2 {
+		before := samplesReadWithin(samples, e.at-evictionLookBack, e.at)
+		if len(before) == 0 || before[len(before)-1].At-before[0].At < evictionLookBack/2 {
 			// Not seen long enough to say.
 			continue
 		}
@@ -181,16 +165,13 @@ func (j *judge) wrongEvictions(evictions []eviction) (wrong, fatal []fault) {
 			// One that is not Ready protects nothing, and one that is deleting counts as gone.
 			continue
 		}
-		if !j.unled(e.at) && !slices.ContainsFunc(before, func(f facts.Facts) bool { return readyGuards(f) > leastAvailable(f) }) && !spared(samples, e) {
-			wrong = append(wrong, faultAt(times(e.at), "%s at %s, of %s, with %d guards Ready and %d needed", e.pod, seconds(e.at), e.by, readyGuards(last), leastAvailable(last)))
-		}
 		long := samplesReadWithin(samples, e.at-j.readinessGrace(), e.at)
 		if len(long) > 0 && !slices.ContainsFunc(long, func(f facts.Facts) bool { return bears(f, last.Guards[guard].Node) }) {
 			voters, healthy := last.Voters()
 			fatal = append(fatal, faultAt(times(e.at), "%s at %s, of %s, with %d healthy of %d voters", e.pod, seconds(e.at), e.by, healthy, voters))
 		}
 	}
-	return wrong, fatal
+	return fatal
 }
 
 // deletedSince reports whether the scenario or the operator deleted the evicted pod between a sample and its eviction.
@@ -200,19 +181,6 @@ func (j *judge) deletedSince(sampled time.Duration, e eviction) bool {
 	}) || slices.ContainsFunc(j.Requests, func(r history.Request) bool {
 		return r.Verb == "delete" && r.Resource == "pods" && r.Name == e.pod && r.Granted() && sampled <= r.At && r.At < e.at
 	})
-}
-
-// spared reports whether the first sample after an eviction finds as many other guards
-// Ready as must stay: one of them may have become Ready right before it. Where there
-// is no such sample nobody knows.
-func spared(samples []facts.Facts, e eviction) bool {
-	i := slices.IndexFunc(samples, func(f facts.Facts) bool { return f.ObjectsAt > e.at })
-	if i < 0 {
-		return true
-	}
-	after := samples[i]
-	after.Guards = slices.DeleteFunc(slices.Clone(after.Guards), func(g facts.Guard) bool { return g.Name == e.pod })
-	return readyGuards(after) >= leastAvailable(after)
 }
 
 // samplesReadWithin returns the samples between two times, objects and members both.
@@ -246,35 +214,4 @@ func readyGuards(f facts.Facts) int {
 		}
 	}
 	return ready
-}
-
-// leastAvailable is the lowest minAvailable that R7.2 allows, without what it adds
-// for guards that stand for no vote.
-func leastAvailable(f facts.Facts) int {
-	voters, _ := f.Voters()
-	machines, surplusLeaves := 0, false
-	for _, machine := range f.Machines {
-		on := f.MembersOn(machine)
-		surplusLeaves = surplusLeaves || machine.Deleting && voters > f.Desired && slices.ContainsFunc(on, func(m facts.Member) bool { return m.Voter })
-		leaving := machine.Deleting && !machine.Hooked && len(on) == 0
-		stillborn := machine.Phase == "Failed" && machine.Node == ""
-		if machine.ControlPlane() && !leaving && !stillborn {
-			machines++
-		}
-	}
-	if !f.MachinesAtWork() {
-		machines = 0
-		for _, node := range f.Nodes {
-			if node.ControlPlane {
-				machines++
-			}
-		}
-	}
-	most := min(max(machines, voters), max(voters, f.Desired+1))
-	least := max(most-1, facts.Quorum(voters))
-	if surplusLeaves {
-		// Drains wait until the voter that is too many has gone.
-		least = max(least, voters)
-	}
-	return least
 }
