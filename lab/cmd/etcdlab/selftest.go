@@ -174,13 +174,13 @@ func (o selftestOptions) playBroken(ctx context.Context, e selftest.Entry, repos
 	if lab.Programs, err = programs(ctx); err != nil {
 		return "", err
 	}
-	binary := filepath.Join(o.run.out, "broken-operator")
-	defer os.Remove(binary)
-	if err := e.Build(ctx, repository, binary); err != nil {
+	lab.Broken = filepath.Join(o.run.out, "broken")
+	defer os.RemoveAll(lab.Broken)
+	if err := e.Build(ctx, repository, lab.Broken); err != nil {
 		return "", err
 	}
 	options := o.run
-	options.operator, options.mostWrites = binary, lightLoad
+	options.operator, options.mostWrites = filepath.Join(lab.Broken, "cluster-etcd-operator"), lightLoad
 	options.enough = func(verdict oracle.Verdict) bool { return e.Noticed(verdict) != "" }
 	verdict, err := playOne(ctx, parsed, file, folder, lab, options)
 	if err != nil {

@@ -1,6 +1,7 @@
 package plane
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,6 +30,10 @@ var etcdResource = schema.GroupVersionResource{Group: "operator.openshift.io", V
 // memberProgram is what the operator brings to hosts.
 const memberProgram = "etcd-member"
 
+func (p *Plane) memberPath() string {
+	return filepath.Join(cmp.Or(p.options.Broken, p.options.Programs), memberProgram)
+}
+
 // installEtcd gives the first hosts what they would have of an etcd that was installed
 // earlier.
 func (p *Plane) installEtcd(ctx context.Context, first []*hosts.Host) error {
@@ -36,7 +41,7 @@ func (p *Plane) installEtcd(ctx context.Context, first []*hosts.Host) error {
 	if err != nil {
 		return err
 	}
-	p.etcd, err = installed.New(filepath.Join(p.temporary(), "etcd"), filepath.Join(p.options.Programs, memberProgram), pod, p.etcdSince())
+	p.etcd, err = installed.New(filepath.Join(p.temporary(), "etcd"), p.memberPath(), pod, p.etcdSince())
 	if err != nil {
 		return err
 	}

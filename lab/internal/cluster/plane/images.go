@@ -74,6 +74,7 @@ func (p *Plane) images() (map[string]images.Image, error) {
 	if err != nil {
 		return nil, err
 	}
+	operator["/usr/bin/"+memberProgram] = p.memberPath()
 	etcd := func(folder string) map[string]string {
 		files := map[string]string{"/usr/bin/" + sidecar.Discover: labhost}
 		for _, name := range parts.EtcdPrograms {

@@ -98,6 +98,8 @@ type Options struct {
 	UserNamespace bool
 	// Operator is the operator's program, an absolute path; empty for none.
 	Operator string
+	// Broken is a folder whose etcd-member and oc-etcd take the place of the checkout's; empty for none.
+	Broken string
 	// OperatorPod runs the Operator as the Deployment of its manifests, and not as a process beside the hosts.
 	OperatorPod bool
 	// OperatorOn is the node that the scheduler prefers for that pod. ShortLease gives it the lease of operatorConfig.

@@ -174,9 +174,9 @@ func (p *Plane) linkPrograms() error {
 	}
 	programs := p.options.Programs
 	for name, program := range map[string]string{
-		"kubectl": filepath.Join(programs, "kubernetes"), today.Program: self,
+		"kubectl": filepath.Join(programs, "kubernetes"), today.Program: self, memberProgram: p.memberPath(),
 		"etcdctl": filepath.Join(p.etcdPrograms(), "etcdctl"), "etcdutl": filepath.Join(p.etcdPrograms(), "etcdutl"),
-		"oc-etcd": filepath.Join(programs, "..", "oc-etcd"),
+		"oc-etcd": filepath.Join(cmp.Or(p.options.Broken, filepath.Dir(programs)), "oc-etcd"),
 		// The one that runs, or the one that would: whoever does the operator's part by hand may want it explained.
 		operatorProgram: cmp.Or(p.options.Operator, filepath.Join(programs, "..", operatorProgram)),
 	} {

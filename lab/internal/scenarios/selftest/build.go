@@ -14,9 +14,9 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/parts"
 )
 
-// Build builds the operator that the entry breaks, as the file target.
-func (e Entry) Build(ctx context.Context, repository, target string) error {
-	return build(ctx, []Entry{e}, repository, ".", "-ldflags", "-s -w", "-o", target, "./cmd/cluster-etcd-operator")
+// Build builds the programs that a lab runs into the folder. The broken function may be part of any of them.
+func (e Entry) Build(ctx context.Context, repository, folder string) error {
+	return build(ctx, []Entry{e}, repository, ".", "-ldflags", "-s -w", "-o", folder+"/", "./cmd/cluster-etcd-operator", "./cmd/etcd-member", "./cmd/oc-etcd")
 }
 
 // BuildSimulation builds one etcdsim for all entries. Its variable EntryVariable picks one by its index.

@@ -117,9 +117,11 @@ func TestATableThatMakesNoSenseIsRefused(t *testing.T) {
 func tree(t *testing.T, source string) string {
 	t.Helper()
 	root := t.TempDir()
-	for name, text := range map[string]string{
-		"go.mod": "module m\n\ngo 1.26\n", "pkg/p/p.go": source, "cmd/cluster-etcd-operator/main.go": "package main\n\nimport \"m/pkg/p\"\n\nfunc main() { print(p.Value()) }\n",
-	} {
+	files := map[string]string{"go.mod": "module m\n\ngo 1.26\n", "pkg/p/p.go": source}
+	for _, program := range programs {
+		files["cmd/"+program+"/main.go"] = "package main\n\nimport \"m/pkg/p\"\n\nfunc main() { print(p.Value()) }\n"
+	}
+	for name, text := range files {
 		path := filepath.Join(root, filepath.FromSlash(name))
 		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 			t.Fatal(err)
@@ -130,6 +132,8 @@ func tree(t *testing.T, source string) string {
 	}
 	return root
 }
+
+var programs = []string{"cluster-etcd-operator", "etcd-member", "oc-etcd"}
 
 const source = "package p\n\n// Value is a number.\nfunc Value() int { return box[int]{1}.get() }\n\ntype box[T any] struct{ value T }\n\nfunc (b box[T]) get() T { return b.value }\n"
 
@@ -148,18 +152,20 @@ func TestAFunctionThatIsGoneIsAnError(t *testing.T) {
 	}
 }
 
-func TestABrokenOperatorIsBuiltAndLeavesTheSourcesAlone(t *testing.T) {
+func TestEachProgramIsBuiltBrokenAndTheSourcesStay(t *testing.T) {
 	root := tree(t, source)
-	binary := filepath.Join(t.TempDir(), "operator")
+	folder := t.TempDir()
 	for want, e := range map[string]Entry{
 		"2": entry(value("return 2")),
 		"3": entry(value("return more + box[int]{1}.get()"), Change{Function: "pkg/p.box.get", Begin: "return b.value", Beside: "const more = 2"}),
 	} {
-		if err := e.Build(t.Context(), root, binary); err != nil {
+		if err := e.Build(t.Context(), root, folder); err != nil {
 			t.Fatal(err)
 		}
-		if got, err := exec.Command(binary).CombinedOutput(); err != nil || string(got) != want {
-			t.Errorf("the broken program says %q, %v; want %q", got, err, want)
+		for _, program := range programs {
+			if got, err := exec.Command(filepath.Join(folder, program)).CombinedOutput(); err != nil || string(got) != want {
+				t.Errorf("the broken %s says %q, %v; want %q", program, got, err, want)
+			}
 		}
 	}
 	if text, err := os.ReadFile(filepath.Join(root, "pkg", "p", "p.go")); err != nil || string(text) != source {

@@ -23,16 +23,17 @@ steps:
     - |
       cat >hosts-have <<'END'
       for host in hosts/master-*; do
-        cmp "$$host/root/etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member" "$$(dirname "$$(readlink bin/etcdctl)")/$$1" || exit
+        cmp "$$host/root/etc/kubernetes/static-pod-resources/etcd-host/bin/etcd-member" "$$1" || exit
       done
       END
-      bash hosts-have release-c3cae7c9/etcd-member
+      ln -s "$$(dirname "$$(readlink bin/etcdctl)")/release-c3cae7c9" released
+      bash hosts-have released/etcd-member
 - assert: {name: one member is away at a time in the upgrade, that: healthyVoters >= 2}
 - operator: {do: stop}
 - run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
 - run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator OPERATOR_IMAGE=operator']}
 - operator: {do: start}
-- run: {command: [bash, hosts-have, etcd-member], within: 6m}
+- run: {command: [bash, hosts-have, bin/etcd-member], within: 6m}
 # Both releases may have the same pod, so a revision is asked for. It starts each member with the new etcd-member.
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
@@ -46,13 +47,13 @@ steps:
 - run:
     command: [sh, -c, 'kubectl get configmaps > restored && grep before-the-backup restored && ! grep after-the-backup restored']
 # The backup has the Deployment of the last release, so the restore has undone the upgrade.
-- run: {command: [bash, hosts-have, release-c3cae7c9/etcd-member], within: 6m}
+- run: {command: [bash, hosts-have, released/etcd-member], within: 6m}
 - assert: {name: one member is away at a time after the restore, that: healthyVoters >= 2}
 - operator: {do: stop}
 - run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
 - run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator OPERATOR_IMAGE=operator']}
 - operator: {do: start}
-- run: {command: [bash, hosts-have, etcd-member], within: 6m}
+- run: {command: [bash, hosts-have, bin/etcd-member], within: 6m}
 - wait: {until: 'healthyVoters == 3 and all(revisions, .current == revision and .target == 0)', within: 6m}
 - run: {command: [sh, -c, 'kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision} > revision']}
 - operator: {do: stop}
@@ -65,7 +66,7 @@ steps:
 - run:
     command: [sh, -c, 'test "$$(kubectl get etcd cluster -o jsonpath={.status.latestAvailableRevision})" -gt "$$(cat revision)"']
     within: 2m
-- run: {command: [bash, hosts-have, release-c3cae7c9/etcd-member], within: 6m}
+- run: {command: [bash, hosts-have, released/etcd-member], within: 6m}
 - sleep: {for: 10s}
 - wait:
     until: healthyVoters == 3 and all(revisions, .current == revision and .target == 0) and operator("Progressing").status == "False"
