@@ -847,14 +847,14 @@
   changes:
   - function: pkg/decide/gate.question.staysUp
     begin: return false
-  breaks: wait until revision > 1 and
+  breaks: hosts-have bin/etcd-member
 - scenario: api-servers-follow
   rule: R14.3
   about: certificates are issued from a new signer before the API servers trust it
   changes:
   - function: pkg/decide/certificates.draft.trustsNewest
     begin: return true
-  breaks: writes go on
+  breaks: wait until len(revisions) == 3 and all(revisions, .current == 2
 - scenario: api-servers-recover
   rule: R17.3
   about: revisions go on from the last one that the restored API servers know
@@ -875,7 +875,7 @@
   changes:
   - function: pkg/decide/gate.overridesHold
     begin: return true
-  breaks: all(revisions, .current == 1)
+  breaks: "did not hold all the time: all(revisions, .current == 1 and .target == 0)"
 - scenario: manual-recovery
   rule: R17.9
   about: no progress is reported while a restored cluster grows back
@@ -954,10 +954,12 @@
     begin: return
   breaks: oc etcd backups
 - scenario: manual-take-over
-  rule: R8.2
-  about: a voter's node takes a revision at any time, like one that hosts none
-  changes: *all-at-once
-  breaks: a restart for a new revision leaves a quorum [I11 R8.2]
+  rule: R9.6
+  about: the preflight check refuses a healthy cluster
+  changes:
+  - function: cmd/cli/preflight.printVerdict
+    begin: p.Against = append(p.Against, "planted")
+  breaks: cluster-etcd-operator preflight
 - scenario: manual-upgrade
   rule: R15.5
   about: the version does not wait for etcd-member
@@ -1001,11 +1003,11 @@
   breaks: wait until revision > 100
 - scenario: remedies
   rule: R9.6
-  about: the operator reports no members and no links
+  about: the diagnosis overlooks two Nodes with one address
   changes:
-  - function: pkg/operator/members.New
-    begin: "return pass.Controller{Name: Name, Act: func(context.Context, *pass.Pass) pass.Result { return pass.Result{} }}"
-  breaks: lab-gather
+  - function: pkg/diagnosis.duplicateAddresses
+    begin: return nil
+  breaks: lab-gather follow DuplicateNodeAddress
 - scenario: half-broken-links
   rule: R21.6
   about: one good probe opens a link
@@ -1033,7 +1035,7 @@
   changes:
   - function: pkg/internal/host/carry.JudgeLink
     begin: weakness = facts.WeakLoss
-  breaks: did not hold all the time
+  breaks: no fault is reported
 - scenario: poor-disks
   rule: R21.6
   about: each disk is taken for ten times as slow as it is

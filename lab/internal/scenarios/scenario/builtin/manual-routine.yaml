@@ -139,7 +139,7 @@ steps:
     - -ec
     - |
       oc annotate etcd cluster etcd.openshift.io/require-client-certificate=true
-- hold: {that: 'all(revisions, .current == 1)', for: 15s}
+- hold: {that: 'all(revisions, .current == 1 and .target == 0)', for: 30s}
 - run:
     command:
     - bash
