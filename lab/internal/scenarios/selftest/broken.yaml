@@ -880,8 +880,8 @@
   rule: R17.9
   about: no progress is reported while a restored cluster grows back
   changes:
-  - function: pkg/observe.Etcd.GrowsBack
-    begin: return false
+  - function: pkg/operator/restored.conditions
+    begin: progress = nil
   breaks: EtcdRestoreProgressing
 - scenario: broken-link
   rule: R21.1
