@@ -778,7 +778,7 @@
   changes:
   - function: pkg/observe.conversion.isFalseVoter
     begin: return false
-  breaks: I10
+  breaks: writes go on
 - scenario: new-address-without-machines
   rule: R5.5
   about: no peer URL is ever updated
