@@ -729,12 +729,12 @@
   breaks: has no instance
 - scenario: gathers-of-normal-work
   rule: R9.1
-  about: the diagnosis takes a healthy member to be down
+  about: the diagnosis of files takes a healthy member to be down
   changes:
-  - function: pkg/explain.Inspection.diagnose
+  - function: pkg/explain.Inspect
     begin: |
-      if len(i.Etcd.Probes) > 0 {
-        i.Etcd.Probes[0].Served, i.Etcd.Probes[0].Error = facts.False, "context deadline exceeded"
+      if g.Began.IsZero() && len(g.Etcd.Probes) > 0 {
+        g.Etcd.Probes[0].Served, g.Etcd.Probes[0].Error = facts.False, "context deadline exceeded"
       }
   breaks: want "Healthy"
 - scenario: restore-from-the-bucket
