@@ -2,6 +2,7 @@ package operator
 
 import (
 	"context"
+	"encoding/json"
 	"io"
 	"net/http"
 	"slices"
@@ -67,15 +68,29 @@ type hedgedTransport struct {
 	next  http.RoundTripper
 }
 
-// mayBeRepeated is true for small reads, for server-side apply, and for updates and the merge patch of the conditions, which
-// have a resourceVersion.
+// mayBeRepeated is true for small reads, for server-side apply, and for writes that land at most once: updates and the merge
+// patch of the conditions have a resourceVersion, and the patch that adds a hook tests the generation.
 func mayBeRepeated(r *http.Request) bool {
 	if r.Method == http.MethodGet {
 		return !r.URL.Query().Has("watch") && !r.URL.Query().Has("limit")
 	}
 	applies := r.Method == http.MethodPatch && strings.HasPrefix(r.Header.Get("Content-Type"), "application/apply-patch")
 	conditions := strings.HasSuffix(r.URL.Path, "/etcds/cluster/status") && r.Header.Get("Content-Type") == string(types.MergePatchType)
-	return r.GetBody != nil && (applies || conditions || r.Method == http.MethodPut)
+	return r.GetBody != nil && (applies || conditions || r.Method == http.MethodPut || testsGeneration(r))
+}
+
+func testsGeneration(r *http.Request) bool {
+	if r.Header.Get("Content-Type") != string(types.JSONPatchType) {
+		return false
+	}
+	body, err := r.GetBody()
+	if err != nil {
+		return false
+	}
+	defer body.Close()
+	type step struct{ Op, Path string }
+	var steps []step
+	return json.NewDecoder(body).Decode(&steps) == nil && slices.Contains(steps, step{"test", "/metadata/generation"})
 }
 
 // RoundTrip returns the first answer. It gives up no attempt before that, since the API server may only be slow.

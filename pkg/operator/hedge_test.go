@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"net/http"
@@ -35,8 +36,8 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 	const timeout, hangs = 10 * time.Second, time.Hour
 	twoHang := []time.Duration{hangs, hangs, 0}
 	for name, test := range map[string]struct {
-		method, path, query, content string
-		dead                         bool
+		method, path, query, content, body string
+		dead                               bool
 		// seenAfter is when a pass finds the voter that hangs.
 		seenAfter time.Duration
 		// others is how many repeats of other requests are in flight.
@@ -57,7 +58,8 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 		"the voter is dead":      {method: "GET", dead: true, takes: twoHang, want: timeout, attempts: 1},
 		"a watch":                {method: "GET", query: "watch=true", takes: twoHang, want: timeout, attempts: 1},
 		"an informer's list":     {method: "GET", query: "limit=500", takes: twoHang, want: timeout, attempts: 1},
-		"a JSON patch":           {method: "PATCH", content: "application/json-patch+json", takes: twoHang, want: timeout, attempts: 1},
+		"adding a hook":          {method: "PATCH", content: "application/json-patch+json", body: `[{"op":"test","path":"/metadata/generation","value":1}]`, takes: twoHang, want: 2 * hedgeInterval, attempts: 3},
+		"another JSON patch":     {method: "PATCH", content: "application/json-patch+json", body: `[{"op":"test","path":"/metadata/uid","value":"a"}]`, takes: twoHang, want: timeout, attempts: 1},
 		"a creation":             {method: "POST", takes: twoHang, want: timeout, attempts: 1},
 	} {
 		synctest.Test(t, func(t *testing.T) {
@@ -70,7 +72,8 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 			synctest.Wait()
 			ctx, cancel := context.WithTimeout(t.Context(), timeout)
 			defer cancel()
-			request, err := http.NewRequestWithContext(ctx, test.method, "https://api.invalid/"+test.path+"?"+test.query, strings.NewReader("body"))
+			sent := cmp.Or(test.body, "body")
+			request, err := http.NewRequestWithContext(ctx, test.method, "https://api.invalid/"+test.path+"?"+test.query, strings.NewReader(sent))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -86,7 +89,7 @@ func TestRequestsThatHangAtACutOffVoterAreSentAgain(t *testing.T) {
 			}
 			if err == nil {
 				defer response.Body.Close()
-				if body, _ := io.ReadAll(response.Body); string(body) != "body" || response.Request.Context().Err() != nil {
+				if body, _ := io.ReadAll(response.Body); string(body) != sent || response.Request.Context().Err() != nil {
 					t.Errorf("%s: got %q, and the context says %v", name, body, response.Request.Context().Err())
 				}
 			}

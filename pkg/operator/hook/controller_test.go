@@ -49,13 +49,13 @@ func TestActing(t *testing.T) {
 		"H10 the first of three writes conflicts, and the other two are made in the same pass": {
 			seen: []world.Edit{stripped(a, b, c)}, live: []world.Edit{stripped(a, b, c)},
 			prepare:  func(x *bench) { x.refuse("machine-a", conflict) },
-			want:     []string{"apply machine-a", "apply machine-a", "apply machine-a", "apply machine-b", "apply machine-c"},
+			want:     []string{"add machine-a", "add machine-a", "add machine-a", "add machine-b", "add machine-c"},
 			degraded: "machine-a",
 		},
 		"another error is not tried again in the same pass, and does not stop the others": {
 			seen: []world.Edit{stripped(a, b)}, live: []world.Edit{stripped(a, b)},
 			prepare:  func(x *bench) { x.refuse("machine-a", apierrors.NewInternalError(errors.New("broken"))) },
-			want:     []string{"apply machine-a", "apply machine-b"},
+			want:     []string{"add machine-a", "add machine-b"},
 			degraded: "broken",
 		},
 		"nothing is written while the Machines cannot be read": {
@@ -70,7 +70,7 @@ func TestActing(t *testing.T) {
 		"a hook that must go is read again at most 3 times when a test of the patch fails": {
 			seen: replacedA(), live: replacedA(),
 			prepare:  func(x *bench) { x.refuse("machine-a", failedTest()) },
-			want:     []string{"patch machine-a", "patch machine-a", "patch machine-a"},
+			want:     []string{"remove machine-a", "remove machine-a", "remove machine-a"},
 			degraded: "remove the hook of Machine machine-a",
 		},
 		"R4.5 a hook that cannot be taken away keeps no other Machine's in place": {
@@ -78,11 +78,11 @@ func TestActing(t *testing.T) {
 			prepare: func(x *bench) {
 				x.refuse("machine-a", apierrors.NewForbidden(machineResource, "machine-a", errors.New("a policy")))
 			},
-			want:     []string{"patch machine-a", "patch machine-b"},
+			want:     []string{"remove machine-a", "remove machine-b"},
 			degraded: "a policy",
 		},
 		"a hook is removed when no member is left on a deleting Machine": {
-			seen: replacedA(), live: replacedA(), want: []string{"patch machine-a"},
+			seen: replacedA(), live: replacedA(), want: []string{"remove machine-a"},
 		},
 		"R9.5 nothing is written while the operator is unmanaged": {
 			seen: []world.Edit{stripped(a)}, live: []world.Edit{stripped(a)},
@@ -122,7 +122,7 @@ func TestActing(t *testing.T) {
 		},
 		"a pass that is 16 seconds old still gives a hook, which only protects": {
 			seen: append(replacedA(), stripped(b)), live: append(replacedA(), stripped(b)), age: 16 * time.Second,
-			want: []string{"apply machine-b"},
+			want: []string{"add machine-b"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -152,34 +152,6 @@ func TestActing(t *testing.T) {
 				t.Errorf("Degraded does not say %q: %+v", test.degraded, got)
 			}
 		})
-	}
-}
-
-// What is applied is one entry, of the one Machine that was read in the version that was read.
-func TestAnApplyHoldsNothingButTheEntryAndWhatIdentifiesTheMachine(t *testing.T) {
-	x := newBench(t, operatorv1.Managed)
-	edits := []world.Edit{stripped(a), world.Machine(a, func(m *facts.Machine) {
-		m.OtherHooks = []facts.OtherHook{{Point: "preDrain", Name: "first", Owner: "somebody"}}
-	})}
-	x.live(edits...)
-	x.pass(edits...)
-	patches := x.patches()
-	if len(patches) != 1 {
-		t.Fatalf("%d patches, want 1", len(patches))
-	}
-	var got any
-	if err := json.Unmarshal(patches[0].GetPatch(), &got); err != nil {
-		t.Fatal(err)
-	}
-	want := map[string]any{
-		"apiVersion": "machine.openshift.io/v1beta1", "kind": "Machine",
-		"metadata": map[string]any{"name": "machine-a", "namespace": machineNamespace, "uid": "uid-a", "resourceVersion": "7"},
-		"spec": map[string]any{"lifecycleHooks": map[string]any{"preDrain": []any{
-			map[string]any{"name": "EtcdQuorumOperator", "owner": "clusteroperator/etcd"},
-		}}},
-	}
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("unexpected apply (-want +got):\n%s", diff)
 	}
 }
 
@@ -349,7 +321,7 @@ func TestALiveJudgementBelievesOfANodeRefWhatThePassDid(t *testing.T) {
 	p := pass.Pass{Decisions: decide.About(seen)}
 	x.source.Publish(p)
 	x.sync()
-	if diff := cmp.Diff([]string{"patch machine-a"}, x.writes()); diff != "" {
+	if diff := cmp.Diff([]string{"remove machine-a"}, x.writes()); diff != "" {
 		t.Errorf("writes (-want +got)\n%s", diff)
 	}
 }

@@ -38,7 +38,7 @@ func (c *controller) drain(ctx context.Context, machine *machinev1beta1.Machine,
 	// The start is recorded first, so that the drain times out whatever fails afterwards.
 	if _, started := observe.DrainStart(machine); !started {
 		start := map[string]any{observe.DrainAnnotation: c.Clock.Now().UTC().Format(time.RFC3339)}
-		if err := c.patchMetadata(ctx, machine, map[string]any{"uid": machine.UID, "annotations": start}); err != nil {
+		if err := c.mergeAnnotations(ctx, machine, start); err != nil {
 			return false, fmt.Errorf("record the start of the drain on Machine %s: %w", machine.Name, err)
 		}
 	}

@@ -36,7 +36,7 @@ func TestH7AToolThatKeepsStrippingTheHookIsMetWithGrowingPauses(t *testing.T) {
 	x := newBench(t, operatorv1.Managed)
 	x.live(stripped(a))
 	x.pass(stripped(a))
-	if diff := cmp.Diff([]string{"apply machine-a"}, x.writes()); diff != "" {
+	if diff := cmp.Diff([]string{"add machine-a"}, x.writes()); diff != "" {
 		t.Fatalf("unexpected first writes (-want +got):\n%s", diff)
 	}
 	var pauses []time.Duration

@@ -1,6 +1,7 @@
 package hook
 
 import (
+	"bytes"
 	"context"
 	"net/http"
 	"testing"
@@ -126,7 +127,10 @@ func (x *bench) writes() []string {
 	var writes []string
 	for _, action := range x.machines.Actions() {
 		if patch, ok := action.(clienttesting.PatchAction); ok {
-			kind := map[types.PatchType]string{types.ApplyPatchType: "apply", types.JSONPatchType: "patch"}[patch.GetPatchType()]
+			kind := "add"
+			if bytes.Contains(patch.GetPatch(), []byte(`"op":"remove"`)) {
+				kind = "remove"
+			}
 			writes = append(writes, kind+" "+patch.GetName())
 		}
 	}
@@ -171,7 +175,7 @@ func machineOf(m *facts.Machine) *machinev1beta1.Machine {
 	machine := &machinev1beta1.Machine{
 		TypeMeta: metav1.TypeMeta{APIVersion: "machine.openshift.io/v1beta1", Kind: "Machine"},
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: machineNamespace, Name: string(m.Name), UID: types.UID(m.UID), ResourceVersion: "7",
+			Namespace: machineNamespace, Name: string(m.Name), UID: types.UID(m.UID), Generation: 7,
 			Labels: map[string]string{"machine.openshift.io/cluster-api-machine-role": "master"},
 		},
 	}

@@ -2,11 +2,11 @@ package hook
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 
 	machinev1beta1 "github.com/openshift/api/machine/v1beta1"
-	applymachinev1beta1 "github.com/openshift/client-go/machine/applyconfigurations/machine/v1beta1"
 	"github.com/openshift/library-go/pkg/apiserver/jsonpatch"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -17,43 +17,73 @@ import (
 
 // write changes the pre-drain hook of a Machine, and if both is set its pre-terminate hook too (rule R4.9).
 func (c *controller) write(ctx context.Context, machine *machinev1beta1.Machine, action hook.Action, both bool) error {
+	removes := action == hook.RemoveHook
 	switch {
-	case action != hook.AddHook && action != hook.RepairHook && action != hook.RemoveHook:
+	case action != hook.AddHook && action != hook.RepairHook && !removes:
 		return fmt.Errorf("change the hook of Machine %s: %q is not a known action", machine.Name, action)
+	case ofClusterAPI(machine) && removes:
+		return c.removeAnnotations(ctx, machine)
 	case ofClusterAPI(machine):
-		return c.annotate(ctx, machine, action)
-	case action == hook.RemoveHook:
+		return c.addAnnotations(ctx, machine)
+	case removes:
 		return c.remove(ctx, machine, both)
 	default:
-		return c.apply(ctx, machine, both)
+		return c.add(ctx, machine, both)
 	}
 }
 
-// apply writes our entry and nothing else. The UID keeps a Machine that is gone from being created, the resourceVersion
-// keeps a hook from coming back that was stripped after the Machine was read (rule R4.5).
-func (c *controller) apply(ctx context.Context, machine *machinev1beta1.Machine, both bool) error {
-	entry := applymachinev1beta1.LifecycleHook().WithName(observe.HookName).WithOwner(observe.HookOwner)
-	hooks := applymachinev1beta1.LifecycleHooks().WithPreDrain(entry)
+// step is an operation of a JSON patch. library-go's can neither add nor test for null, which a missing field equals.
+type step struct {
+	Op    string `json:"op"`
+	Path  string `json:"path"`
+	Value any    `json:"value"`
+}
+
+// sameAndStaying tests that a Machine is the one that was judged, and has not been deleted since (rule R4.3). A
+// resourceVersion would do that too, but beside a busy writer and a slow API server it is always out of date.
+func sameAndStaying(machine *machinev1beta1.Machine) []step {
+	return []step{{"test", "/metadata/uid", machine.UID}, {"test", "/metadata/deletionTimestamp", nil}}
+}
+
+// add writes the hooks as they were read, with ours among them. The generation keeps it from undoing a change of
+// another's hook (rule R4.5).
+func (c *controller) add(ctx context.Context, machine *machinev1beta1.Machine, both bool) error {
+	hooks := machine.Spec.LifecycleHooks
+	hooks.PreDrain = withOurs(hooks.PreDrain)
 	if both {
-		hooks.WithPreTerminate(entry)
+		hooks.PreTerminate = withOurs(hooks.PreTerminate)
 	}
-	wanted := applymachinev1beta1.Machine(machine.Name, machineNamespace).
-		WithUID(machine.UID).
-		WithResourceVersion(machine.ResourceVersion).
-		WithSpec(applymachinev1beta1.MachineSpec().WithLifecycleHooks(hooks))
-	_, err := c.machines.Apply(ctx, wanted, metav1.ApplyOptions{FieldManager: Name, Force: true})
+	steps := append(sameAndStaying(machine), step{"test", "/metadata/generation", machine.Generation})
+	if api := machine.Status.AuthoritativeAPI; api != "" {
+		steps = append(steps, step{"test", "/status/authoritativeAPI", api})
+	}
+	patch, err := json.Marshal(append(steps, step{"add", "/spec/lifecycleHooks", hooks}))
+	if err == nil {
+		_, err = c.machines.Patch(ctx, machine.Name, types.JSONPatchType, patch, metav1.PatchOptions{FieldManager: Name})
+	}
 	if err != nil {
 		return fmt.Errorf("write the hook of Machine %s: %w", machine.Name, err)
 	}
 	return nil
 }
 
-// remove takes our entry away, whoever owns it: an apply without it would leave one that an older operator wrote as
-// another manager (rule R4.5).
+func isOurs(h machinev1beta1.LifecycleHook) bool { return h.Name == observe.HookName }
+
+// withOurs returns a copy of hooks that has our entry: in the place of one of that name, or else last.
+func withOurs(hooks []machinev1beta1.LifecycleHook) []machinev1beta1.LifecycleHook {
+	ours := machinev1beta1.LifecycleHook{Name: observe.HookName, Owner: observe.HookOwner}
+	hooks = slices.Clone(hooks)
+	if i := slices.IndexFunc(hooks, isOurs); i >= 0 {
+		return slices.Replace(hooks, i, i+1, ours)
+	}
+	return append(hooks, ours)
+}
+
+// remove takes our entry away, whoever owns it (rule R4.5).
 func (c *controller) remove(ctx context.Context, machine *machinev1beta1.Machine, both bool) error {
 	steps, found := jsonpatch.New().WithTest("/metadata/uid", machine.UID), false
 	removeFrom := func(point string, hooks []machinev1beta1.LifecycleHook) {
-		if i := slices.IndexFunc(hooks, func(h machinev1beta1.LifecycleHook) bool { return h.Name == observe.HookName }); i >= 0 {
+		if i := slices.IndexFunc(hooks, isOurs); i >= 0 {
 			entry := fmt.Sprintf("/spec/lifecycleHooks/%s/%d", point, i)
 			steps, found = steps.WithRemove(entry, jsonpatch.NewTestCondition(entry, hooks[i])), true
 		}

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -217,6 +218,15 @@ func TestClusterAPIAppearsAndItsMachinesAreProtected(t *testing.T) {
 		return objects.InClusterAPI("machine-a")
 	})
 
+	t.Log("A migration that begins right before the write stops it.")
+	s.setAuthority(a, "MachineAPI")
+	s.overtake(func() { s.setAuthority(a, "Migrating") })
+	s.wantAfterPass(a, "")
+	if got := s.get(a).Spec.LifecycleHooks.PreTerminate; len(got) != 0 {
+		t.Fatalf("machine-a migrates, and got the pre-terminate hooks %v", got)
+	}
+	s.setAuthority(a, "MachineAPI")
+
 	t.Log("While the Machine API is in charge, both hooks go there.")
 	s.wantAfterPass(a, "")
 	if got := s.get(a).Spec.LifecycleHooks.PreTerminate; len(got) != 1 || len(s.get(b).Spec.LifecycleHooks.PreTerminate) != 0 {
@@ -263,7 +273,27 @@ func TestClusterAPIAppearsAndItsMachinesAreProtected(t *testing.T) {
 	s.twin(d)
 	s.node(d)
 	s.member(d, false)
+
+	t.Log("A writer that is always faster does not keep them away, and loses no annotation.")
+	s.patchTwin(d, `{"metadata":{"annotations":null}}`)
+	turn := 0
+	defer s.overtake(nil)
+	s.alwaysOvertake(func() {
+		turn++
+		s.patchTwin(d, `{"metadata":{"annotations":{"theirs":"kept","turn":"`+strconv.Itoa(turn)+`"}}}`)
+	})
 	s.wantAfterPass(d, bothHooks)
+	s.overtake(nil)
+
+	t.Log("A Machine without any annotation gets them too.")
+	s.patchTwin(d, `{"metadata":{"annotations":null}}`)
+	s.strips = hook.NewStrips(s.clock)
+	s.observe()
+	s.sync(s.controller())
+	if got := must(s.twins.Get(t.Context(), "machine-d", metav1.GetOptions{}))(t).GetAnnotations(); len(got) != 2 {
+		t.Fatalf("the twin of machine-d has %v", got)
+	}
+	s.patchTwin(d, `{"metadata":{"annotations":{"theirs":"kept"}}}`)
 
 	t.Log("The escape hatch stays open.")
 	s.deleteTwin(d)

@@ -107,7 +107,7 @@ func TestH9AHookOfAnOlderOperatorsUpdateIsGoneFromTheMachine(t *testing.T) {
 	s.wantNotDegraded()
 }
 
-func TestAHookThatWeAppliedBesideAnOlderOperatorsIsGoneFromTheMachine(t *testing.T) {
+func TestAHookThatWeAddedBesideAnOlderOperatorsIsGoneFromTheMachine(t *testing.T) {
 	s := newScene(t)
 	s.hosts(b, c)
 	s.node(a)
@@ -143,6 +143,41 @@ func TestH11AHookIsNotWrittenToAMachineThatWasDeletedAndStrippedMeanwhile(t *tes
 	})
 	s.act()
 	s.wantHooks("")
+	s.wantNotDegraded()
+}
+
+// A slow API server lets a busy writer come between each read and the write that follows it.
+func TestAHookComesAndGoesBesideAWriterThatIsAlwaysFaster(t *testing.T) {
+	for name, hooks := range map[string][]machinev1beta1.LifecycleHook{"added": nil, "repaired": {withHook(observe.HookName, "somebody")}} {
+		t.Run(name, func(t *testing.T) {
+			s := newScene(t)
+			s.hosts(b, c)
+			s.node(a)
+			s.machine(a, hooks...)
+			annotate := func(m *machinev1beta1.Machine) { m.Annotations = map[string]string{"example/turn": m.ResourceVersion} }
+			s.alwaysOvertake(func() { s.update(a, "busy", annotate) })
+			defer s.overtake(nil)
+			s.act()
+			s.wantHooks(ours)
+			s.delete(a)
+			s.act()
+			s.wantHooks("")
+			s.wantNotDegraded()
+		})
+	}
+}
+
+func TestAnAdditionThatIsOvertakenByAnotherHookKeepsIt(t *testing.T) {
+	s := newScene(t)
+	s.hosts(b, c)
+	s.machine(a)
+	s.overtake(func() {
+		s.update(a, "somebody", func(m *machinev1beta1.Machine) {
+			m.Spec.LifecycleHooks.PreDrain = []machinev1beta1.LifecycleHook{withHook("theirs", "them")}
+		})
+	})
+	s.act()
+	s.wantHooks("theirs=them " + ours)
 	s.wantNotDegraded()
 }
 

@@ -139,6 +139,14 @@ func (s *scene) overtake(f func()) {
 	s.between = f
 }
 
+// alwaysOvertake has f done before each patch, until overtake is called.
+func (s *scene) alwaysOvertake(f func()) {
+	s.overtake(func() {
+		f()
+		s.alwaysOvertake(f)
+	})
+}
+
 // clean removes all that tests leave.
 func (s *scene) clean() {
 	ctx := context.Background()

@@ -235,7 +235,8 @@
   changes:
   - function: pkg/operator/hook.controller.remove
     begin: |
-      _, err := c.machines.Apply(ctx, applymachinev1beta1.Machine(machine.Name, machineNamespace).WithUID(machine.UID), metav1.ApplyOptions{FieldManager: Name, Force: true})
+      empty := fmt.Appendf(nil, `{"apiVersion":"machine.openshift.io/v1beta1","kind":"Machine","metadata":{"name":%q,"uid":%q}}`, machine.Name, machine.UID)
+      _, err := c.machines.Patch(ctx, machine.Name, types.ApplyPatchType, empty, metav1.PatchOptions{FieldManager: Name, Force: new(true)})
       return err
   breaks: is gone [L1]
 - scenario: two-drains-no-deadlock
