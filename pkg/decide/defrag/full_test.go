@@ -1,10 +1,13 @@
 package defrag
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 )
 
 func TestHostsOfAFullEtcdTakeTurns(t *testing.T) {
@@ -52,5 +55,15 @@ func TestHostsOfAFullEtcdTakeTurns(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// The table of Reasons cannot import this package, so a test ties its figures to the formula.
+func TestTheRemedyForAFullDiskAsksForWhatIsNeeded(t *testing.T) {
+	const used = 1 << 30
+	fixed := DiskNeeded(0)
+	want := fmt.Sprintf("%g times the database size in use, plus %d MiB", float64(DiskNeeded(used)-fixed)/used, fixed>>20)
+	if got := (reason.Finding{Reason: reason.DefragmentationWaitsForRoom}).Unblock(); !strings.Contains(got, want) {
+		t.Errorf("the remedy is %q, want %q in it", got, want)
 	}
 }
