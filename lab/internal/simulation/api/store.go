@@ -141,6 +141,7 @@ func (r *resource) record(c change) {
 func (s *Store) save(r *resource, o *object) *stored {
 	old := r.items[keyOf(o)]
 	if o.SetGroupVersionKind(r.kind); old == nil {
+		r.recordCreator(o)
 		o.SetUID(types.UID(fmt.Sprint("uid-", s.version)))
 		o.SetCreationTimestamp(metav1.Now())
 		o.SetGeneration(1)
@@ -159,6 +160,17 @@ func (s *Store) save(r *resource, o *object) *stored {
 	r.items[keyOf(o)] = saved
 	r.record(change{s.version, old, saved})
 	return saved
+}
+
+// recordCreator gives a new object its first manager, as an API server does. Without one, no later update is recorded.
+func (r *resource) recordCreator(o *object) {
+	if r.managers == nil {
+		return
+	}
+	empty, created := &object{}, o.DeepCopy()
+	empty.SetGroupVersionKind(r.kind)
+	delete(created.Object, "status")
+	o.SetManagedFields(must(r.managers[""].Update(empty, created, "lab")).(*object).GetManagedFields())
 }
 
 func (s *Store) remove(r *resource, old *stored) *stored {
