@@ -54,5 +54,7 @@ steps:
 # The faulty build is gone, and was not kept as the previous one.
 - run:
     command: [sh, -c, 'cd hosts/$poor/root/etc/kubernetes/static-pod-resources/etcd-host/bin && cmp etcd-member etcd-member.previous']
+# The guards are replaced last, one by one.
+- wait: {until: 'count(guards, .ready and .image == "operator:next") == 3', within: 2m}
 finally:
 - condition("InstallerControllerDegraded").status == "False"

@@ -60,6 +60,8 @@ steps:
     - -ec
     - |
       oc delete clusterrolebinding system:openshift:operator:openshift-etcd-installer
+# The guards are replaced last, one by one; between two of them the cluster only looks at rest.
+- wait: {until: 'count(guards, .ready and .image == "operator") == 3', within: 2m}
 finally:
 - revision == 3
 - operator("Progressing").status == "False" and operator("Degraded").status == "False"

@@ -59,5 +59,7 @@ steps:
       delay=$$(($$(date -d "$$completed" +%s) - $$(date -d "$$(sed -n '3s/ .*//p' log/builds.txt)" +%s)))
       ((delay >= 0 && delay <= 20))
     within: 6m
+# The guards are replaced last, one by one.
+- wait: {until: 'count(guards, .ready and .image == "operator:next") == 3', within: 2m}
 finally:
 - operator("Progressing").status == "False" and operator("Degraded").status == "False"

@@ -71,5 +71,7 @@ steps:
 - wait:
     until: healthyVoters == 3 and all(revisions, .current == revision and .target == 0) and operator("Progressing").status == "False"
     within: 6m
+# The guards are replaced last, one by one.
+- wait: {until: 'count(guards, .ready and .image == "released") == 3', within: 2m}
 finally:
 - operator("Degraded").status == "False"

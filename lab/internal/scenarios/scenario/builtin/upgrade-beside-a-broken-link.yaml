@@ -36,3 +36,5 @@ steps:
 - heal-link: {host: master-1, peer: master-2}
 - wait: {until: 'healthyVoters == 3 and all(revisions, .current == revision and .target == 0)', within: 4m}
 - wait: {until: 'condition("EtcdPeerLinksDegraded").status == "False"', within: 1m}
+# The guards are replaced last, one by one.
+- wait: {until: 'count(guards, .ready and .image == "operator") == 3', within: 2m}
