@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"hash/crc32"
 	"io"
 	"os"
@@ -122,7 +123,7 @@ func (w *Writer) Pending() int { return len(w.pending) }
 // Flush writes and syncs the frame. Unless at is zero, a read that ended then has returned the last revision in it.
 func (w *Writer) Flush(at time.Time, took time.Duration) error {
 	if len(w.pending) > maxFrame {
-		return errors.New("one revision has more than 256 MiB")
+		return fmt.Errorf("one revision has more than %d MiB", maxFrame>>20)
 	}
 	if w.buffer = w.buffer[:0]; w.Bytes == 0 {
 		w.buffer = header{Format, w.Cluster, w.Node, w.First, w.Arbiter}.line()

@@ -92,7 +92,7 @@ func (j *Journal) bases(ctx context.Context, from, to time.Time) (all []Base, er
 			all = append(all, b)
 		}
 		// A copy is dated before its snapshot.
-		if b.Revision > 0 && c.Time.Before(from.Add(-time.Minute)) || c.Time.Before(from.Add(-recentHours*time.Hour)) {
+		if b.Revision > 0 && c.Time.Before(from.Add(-time.Minute)) || c.Time.Before(from.Add(-RecentHours*time.Hour)) {
 			break
 		}
 	}

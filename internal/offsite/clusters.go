@@ -20,7 +20,7 @@ func (j *Journal) near(ctx context.Context, from, to time.Time) (all []Base, err
 		from = j.Newest()
 	}
 	for _, c := range j.copies {
-		if c.Time.After(from.Add(-recentHours*time.Hour)) && c.Time.Before(to.Add(recentHours*time.Hour)) {
+		if c.Time.After(from.Add(-RecentHours*time.Hour)) && c.Time.Before(to.Add(RecentHours*time.Hour)) {
 			b, err := j.base(ctx, c)
 			if err != nil {
 				return nil, err

@@ -18,8 +18,8 @@ import (
 const (
 	// maxReceipts limits the receipts of an hour. A restore, new recipients or a deleted copy each add one.
 	maxReceipts = 50
-	// recentHours is enough to see two clusters alternate, even if each sees the other's copy only in the next hour.
-	recentHours = 3
+	// RecentHours is enough to see two clusters alternate, even if each sees the other's copy only in the next hour.
+	RecentHours = 3
 )
 
 var errShared = errors.New("several etcd clusters write to this directory")

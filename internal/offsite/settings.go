@@ -105,7 +105,7 @@ func readText(from io.Reader) (string, error) {
 		return "", err
 	}
 	if len(content) > maxValueBytes {
-		return "", errors.New("it is larger than 1 MiB")
+		return "", fmt.Errorf("it is larger than %d MiB", maxValueBytes>>20)
 	}
 	var lines []string
 	for line := range strings.Lines(strings.ReplaceAll(string(content), "\r", "\n")) {

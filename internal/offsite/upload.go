@@ -65,7 +65,7 @@ func (s *Store) Upload(ctx context.Context, b Backup) (made Copy, err error) {
 	if err != nil {
 		return Copy{}, err
 	}
-	recent, err := s.receiptsUntil(ctx, s.directory, b.Time, recentHours)
+	recent, err := s.receiptsUntil(ctx, s.directory, b.Time, RecentHours)
 	if err != nil {
 		return Copy{}, err
 	}

@@ -28,7 +28,7 @@ func (c *Connection) AddFlags(to *cobra.Command) *cobra.Command {
 	// etcd's namespaces are fixed, and `recover` has a --namespace of its own.
 	names.ContextOverrideFlags.Namespace = clientcmd.FlagInfo{}
 	names.ClusterOverrideFlags.APIServer.ShortName = "s"
-	names.Timeout.Description = "How long to wait for one request, such as 1m (default 15s)"
+	names.Timeout.Description = "How long to wait for one request, such as 1m (default " + livegather.RequestTimeout.String() + ")"
 	flags := pflag.NewFlagSet("connection", pflag.ContinueOnError)
 	flags.StringVar(&c.kubeconfig, clientcmd.RecommendedConfigPathFlag, "", "Path to the kubeconfig file")
 	clientcmd.BindOverrideFlags(&c.overrides, flags, names)

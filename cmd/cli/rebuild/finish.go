@@ -28,11 +28,12 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
 	"github.com/openshift/cluster-etcd-operator/pkg/observe"
+	"github.com/openshift/cluster-etcd-operator/pkg/observe/livegather"
 )
 
 const (
-	pause, requestTimeout = 2 * time.Second, 15 * time.Second
-	paused                = "cluster.x-k8s.io/paused"
+	pause  = 2 * time.Second
+	paused = "cluster.x-k8s.io/paused"
 )
 
 // refusal is an error that does not pass by waiting.
@@ -53,7 +54,7 @@ type finishing struct {
 
 // Finish returns when the first host is a Ready Node of the restored cluster, and the lost ones are gone from it.
 func Finish(ctx context.Context, config *rest.Config, directory, node string, out io.Writer) error {
-	config.Timeout = cmp.Or(config.Timeout, requestTimeout)
+	config.Timeout = cmp.Or(config.Timeout, livegather.RequestTimeout)
 	core, err := corev1client.NewForConfig(config)
 	if err != nil {
 		return err

@@ -1540,7 +1540,7 @@ var Entries = []Entry{
 		Unblock: "use the journal of another host for that time, and check this host's disk; the next daily check may clear this"},
 	{Reason: JournalNotOffsite, Rule: R16_8, Group: "Backups", Traits: VolatileText,
 		Message: "the journal cannot be copied off site: {other}",
-		Unblock: "check the etcd-offsite Secret in openshift-etcd and the object store; hosts catch up on the last two hours"},
+		Unblock: "check the etcd-offsite Secret in openshift-etcd and the object store; hosts catch up on the last 2 hours"},
 	{Reason: OffsiteCopyCurrent, Rule: R16_7, Group: "Backups",
 		Message: "the last off-site copy is {subject}",
 		Unblock: Nothing},
@@ -1574,7 +1574,7 @@ var Entries = []Entry{
 		Unblock: "correct what the message names; the host retries every " + timeouts.Text(timeouts.UploadRetry)},
 	{Reason: OffsiteDirectoryShared, Rule: R16_7, Group: "Backups",
 		Message: "the backup was copied off site, but {other}",
-		Unblock: "in the cluster that is a clone, delete the etcd-offsite Secret or add a /PREFIX to its bucket; this clears within three hours"},
+		Unblock: "in the cluster that is a clone, delete the etcd-offsite Secret or add a /PREFIX to its bucket; this clears within 3 hours"},
 	{Reason: OffsiteSettingsRolledBack, Rule: R16_7, Group: "Backups",
 		Message: "off-site copies have stopped, because a restore has rolled back the etcd-offsite Secret: {other}",
 		Unblock: "make the Secret what it was before the restore, or accept it as it is with " +

@@ -22,8 +22,8 @@ import (
 )
 
 const (
-	// requestTimeout applies unless the configuration has a timeout.
-	requestTimeout = 15 * time.Second
+	// RequestTimeout applies unless the configuration has a timeout.
+	RequestTimeout = 15 * time.Second
 	// rewatchInterval is the wait before a watch that has stopped is opened again.
 	rewatchInterval = 10 * time.Second
 )
@@ -42,7 +42,7 @@ type Cluster struct {
 // New returns the cluster of a configuration. It sends no request.
 func New(config *rest.Config) (*Cluster, error) {
 	config = rest.CopyConfig(config)
-	timeout := cmp.Or(config.Timeout, requestTimeout)
+	timeout := cmp.Or(config.Timeout, RequestTimeout)
 	// The client's own timeout would also stop watches.
 	config.Timeout = 0
 	// The client only decodes the Status of a failed request.
