@@ -60,7 +60,7 @@ steps:
     - -ec
     - |
       oc delete clusterrolebinding system:openshift:operator:openshift-etcd-installer
-# The guards are replaced last, one by one; between two of them the cluster only looks at rest.
+# The guards are replaced last, one by one.
 - wait: {until: 'count(guards, .ready and .image == "operator") == 3', within: 2m}
 finally:
 - revision == 3
