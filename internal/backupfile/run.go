@@ -69,7 +69,7 @@ func (p *Past) runs(ctx context.Context, since time.Time) (all []Run, l List, er
 			all = append(all, Run{base.Time, stretch.To, base, stretch.Last, moment{stretch: stretch}, l})
 		} else if i == len(stretches)-1 {
 			fmt.Fprintf(p.log(), "WARNING: the changes since %s are not read, because no backup leads to them. "+
-				"After a restore or a gap, the hosts take one within ten minutes.\n", stretch.From.Format(time.RFC3339))
+				"After a restore or a gap, the hosts take one within minutes.\n", stretch.From.Format(time.RFC3339))
 		}
 	}
 	if n := len(stretches) - 1; n >= 0 && len(l.Backups) > 0 && l.Backups[0].Time.Sub(stretches[n].To) > time.Minute {

@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide"
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/hook"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/membership"
@@ -141,7 +142,7 @@ func (p *Preflight) check(o *observe.Objects, s facts.Snapshot, faults []error, 
 	p.pods(o.Pods.Items)
 	if p.Restarts > 0 {
 		p.Changes = append(p.Changes,
-			"each control-plane node keeps hourly backups in /var/lib/etcd-auto-backup, on a fifth of its disk at most",
+			fmt.Sprintf("each control-plane node keeps hourly backups in /var/lib/etcd-auto-backup, on %d%% of its disk at most", 100/backup.JointShare),
 			"missing or expiring certificates are reissued")
 		if facts.NewView(&s).Single() {
 			p.Changes = append(p.Changes, "the API is unavailable while the only member restarts")

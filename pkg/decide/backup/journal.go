@@ -16,8 +16,8 @@ const (
 	JournalLag = timeouts.JournalLag
 	// GapReported is how long after its end a gap is reported.
 	GapReported = timeouts.GapReported
-	// jointShare is the part of the disk that backups and journal may take together: a fifth.
-	jointShare = 5
+	// JointShare is the part of the disk that backups and journal may take together: a fifth.
+	JointShare = 5
 	// anchorInterval is the least time between a backup and the next one that a gap makes due.
 	anchorInterval = timeouts.GapBackup
 	// leastJournal is the room without which none is begun.
@@ -27,7 +27,7 @@ const (
 // JournalRoom returns how many bytes the journal may take: what the backups leave of a fifth of the disk, and of the
 // free space that they need. Disk.Free includes what the journal has now. With 0, nothing is recorded.
 func JournalRoom(s Situation) int64 {
-	room := min(s.Disk.Bytes/jointShare-bytesOf(s.Backups), s.Disk.Free-s.Needs(1))
+	room := min(s.Disk.Bytes/JointShare-bytesOf(s.Backups), s.Disk.Free-s.Needs(1))
 	if room < leastJournal {
 		return 0
 	}

@@ -40,7 +40,7 @@ func JournalReach(s Situation) reason.Finding {
 
 // jointRoom is what backups and journal may take together.
 func (s Situation) jointRoom() int64 {
-	return min(s.Disk.Bytes/jointShare, s.Disk.Free+bytesOf(s.Backups)-s.Needs(2))
+	return min(s.Disk.Bytes/JointShare, s.Disk.Free+bytesOf(s.Backups)-s.Needs(2))
 }
 
 // fitting returns the size of the newest backup, and how many of that size Prune keeps without a journal.

@@ -1476,7 +1476,7 @@ var Entries = []Entry{
 		Unblock: Nothing},
 	{Reason: BackupWaitsForRoom, Rule: R16_2, Group: "Backups", Traits: VolatileText,
 		Message: "the backup disk has {have} MiB free, and a backup needs {need} MiB",
-		Unblock: "free space on the disk with /var/lib/etcd-auto-backup; backups always leave a fifth of that disk free", DegradedAfter: 3 * time.Hour},
+		Unblock: "free space on the disk with /var/lib/etcd-auto-backup; backups always leave 20% of that disk free", DegradedAfter: 3 * time.Hour},
 	{Reason: BackupExceedsShare, Rule: R16_2, Group: "Backups",
 		Message: "backup {subject} takes {have} MiB, and the limit for all backups is {need} MiB, so no older backup is kept",
 		Unblock: "mount a larger disk at /var/lib/etcd-auto-backup"},

@@ -6,6 +6,10 @@ import "time"
 // later ones: as many as come in eleven days at a thousand writes a second.
 const Margin = 1_000_000_000
 
+// LeadEnds is when, after a recovery, the clock alone is above its revisions: the lead of a blank host, and as much again
+// for restores that followed it.
+const LeadEnds = 2 * blankLead
+
 const (
 	// The clock's revision counts microseconds since 2025, which is faster than any cluster writes. The limit keeps
 	// revisions exact in a float64, and the revision numbers of the etcd pod, which follow them, within an int32.

@@ -38,6 +38,14 @@ func TestAHostThatWasAwayGoesAboveARebuildOfMinutesAgo(t *testing.T) {
 	}
 }
 
+func TestTheClockAloneSufficesOnceTheLeadHasEnded(t *testing.T) {
+	// A rebuild, three restores, and 10,000 writes a second.
+	served := RebuildRevision(500, noon) + 3*Margin + 10_000*int64(LeadEnds.Seconds())
+	if first := FirstRevision(History{Highest: 500, Now: noon.Add(LeadEnds)}); first <= served {
+		t.Errorf("it begins at %d, after %d", first, served)
+	}
+}
+
 func TestAClockIsBehindOnlyIfThatLowersTheRevision(t *testing.T) {
 	reset := time.Unix(0, 0)
 	for h, want := range map[History]bool{

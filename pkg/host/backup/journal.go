@@ -18,6 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 // upkeepInterval is the time between two checks of the journal's room, and two reports.
@@ -325,7 +326,7 @@ func (j Journal) metrics() (text string) {
 	}{
 		{"timestamp_seconds", "Time up to which this host has recorded etcd's changes", j.Recorded},
 		{"since_timestamp_seconds", "Time from which this host's journal can restore without a gap", j.Since},
-		{"gap_timestamp_seconds", "Start of a gap in this host's journal, until an hour after its end", j.Gap},
+		{"gap_timestamp_seconds", "Start of a gap in this host's journal, until " + timeouts.Text(decide.GapReported) + " after its end", j.Gap},
 	} {
 		if !m.at.IsZero() {
 			text += fmt.Sprintf(head+"openshift_etcd_journal_%[1]s %[3]d\n", m.name, m.help, m.at.Unix())

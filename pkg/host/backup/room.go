@@ -30,7 +30,7 @@ func (c Config) giveWay(from source, folder, proved string, surplus func(decide.
 	if len(gone) == 0 || c.isRestoring(folder) {
 		return nil
 	}
-	c.logger().Warn("deleting old backups to keep a fifth of the disk free", "backups", gone, "freeMiB", s.Disk.Free>>20)
+	c.logger().Warn(fmt.Sprintf("deleting old backups to keep %d%% of the disk free", 100/decide.Headroom), "backups", gone, "freeMiB", s.Disk.Free>>20)
 	return c.drop(folder, gone)
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	decide "github.com/openshift/cluster-etcd-operator/pkg/decide/restore"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 // history returns what decides the first revision (rule R17.2).
@@ -60,6 +61,6 @@ func (r *restoring) checkClock(context.Context) error {
 func (r *restoring) printClock() {
 	if !r.found.Quorum.Holds() && (r.empty || len(r.silent) > 0) {
 		fmt.Fprintf(r.Out, "Note: the new revisions follow the clock, which shows %s here. If that is wrong, or an earlier recovery had a wrong "+
-			"clock or was in the last two hours, see docs/restore.md#if-clients-miss-changes afterwards.\n", r.Now().UTC().Format(time.RFC3339))
+			"clock or was in %s, see docs/restore.md#if-clients-miss-changes afterwards.\n", r.Now().UTC().Format(time.RFC3339), timeouts.Last(decide.LeadEnds))
 	}
 }
