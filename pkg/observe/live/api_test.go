@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	configv1 "github.com/openshift/api/config/v1"
 	configv1alpha1 "github.com/openshift/api/config/v1alpha1"
@@ -310,8 +311,13 @@ func (a *api) discover(w http.ResponseWriter, gv schema.GroupVersion) {
 	}
 }
 
-// hang as a code leaves a request without an answer.
-const hang = -1
+const (
+	// hang as a code leaves a request without an answer.
+	hang = -1
+	// staleCache as a code answers late, as an API server does whose watch of a member has stalled: it waits 3 s for its
+	// cache before it reads etcd. Two earlier attempts went to that member (rule R10.7).
+	staleCache = -2
+)
 
 // refuse answers a request for a resource that is not served, or that is to fail; it is called with the lock held, and
 // ends without it if it has answered.
@@ -324,6 +330,15 @@ func (a *api) refuse(w http.ResponseWriter, r *http.Request, verb string, k kind
 		return false
 	}
 	a.mu.Unlock()
+	if code == staleCache {
+		select {
+		case <-r.Context().Done():
+			return true
+		case <-time.After(3*time.Second + 2*400*time.Millisecond):
+			a.mu.Lock()
+			return false
+		}
+	}
 	if code == hang {
 		<-r.Context().Done()
 		return true

@@ -71,7 +71,7 @@ func TestASecondDecisionAsksForEverythingAtOnce(t *testing.T) {
 		w.fail("get configmaps", hang)
 		began := time.Now()
 		w.observer.Reread(t.Context(), seen.Etcd, &seen.Snapshot)
-		if took := time.Since(began); took != 3*time.Second {
+		if took := time.Since(began); took != 4500*time.Millisecond {
 			t.Errorf("it took %s of virtual time, want one timeout", took)
 		}
 	})

@@ -21,7 +21,9 @@ import (
 const rereadTimeout = 10 * time.Second
 
 // liveListTimeout bounds the lists that are read for it: one that hangs leaves time for the rest, and for the write.
-const liveListTimeout = 3 * time.Second
+// It must leave time for a few attempts of 3 s each (rule R10.7): so long an API server waits for a cache that a hanging
+// member feeds, before it reads etcd itself.
+const liveListTimeout = 4500 * time.Millisecond
 
 // cacheTrustTime is how long a live list confirms the cache of a kind that rarely changes. A pass may be older than that
 // when it is acted on.

@@ -120,6 +120,20 @@ func TestAKindThatHangsLeavesTimeForTheRest(t *testing.T) {
 	})
 }
 
+// Otherwise the member that stalls the API server's cache could never be removed.
+func TestAListIsReadThoughTheAPIServersCacheHasStalled(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.start()
+		seen := w.observe()
+		for _, resource := range []string{"nodes", "machines", "pods", "configmaps"} {
+			w.fail("list "+resource, staleCache)
+		}
+		if got := w.observer.Reread(t.Context(), seen.Etcd, &seen.Snapshot); len(got.Faults) > 0 || !got.Snapshot.NodeList.Holds() {
+			t.Errorf("Nodes known: %v, faults: %v", got.Snapshot.NodeList, got.Faults)
+		}
+	})
+}
+
 func TestDurationsAndTheLastSizeThatWasReadableAreThoseOfThePass(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.start()
