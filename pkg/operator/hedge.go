@@ -23,6 +23,8 @@ const (
 	maxAttempts   = 8
 	// maxRepeats bounds the repeated requests in flight, so that an API server which is only slow is not swamped.
 	maxRepeats = 16
+	// usedAfterRemoval is how long API servers may go on using a removed member: until each has restarted without it.
+	usedAfterRemoval = 30 * time.Minute
 )
 
 // lateReads are the weaknesses of a member that passes the operator's probe, but takes seconds for a read.
@@ -34,9 +36,12 @@ type hedge struct {
 	// on is what the last member list calls for. Until the first pass, starting stands for it: a voter may hang already.
 	on, starting atomic.Bool
 	repeats      atomic.Int32
+	// hanging are the voters that hung in the last member list, and removedAt is when one of them was first missing.
+	hanging   []facts.MemberID
+	removedAt time.Time
 }
 
-// see switches the hedge on or off by the members of a pass.
+// see switches the hedge on or off by the members of a pass. It is for one caller at a time.
 func (h *hedge) see(s *facts.Snapshot) {
 	defer h.starting.Store(false)
 	if s.MemberList.Holds() {
@@ -47,7 +52,19 @@ func (h *hedge) see(s *facts.Snapshot) {
 		}
 		// If all voters are late, a repeat only adds load.
 		isPrompt := func(m facts.Member) bool { return !m.Learner && m.IsHealthy() && !isLate(m) }
-		h.on.Store(slices.ContainsFunc(s.Members, hangs) || slices.ContainsFunc(s.Members, isLate) && slices.ContainsFunc(s.Members, isPrompt))
+		for _, id := range h.hanging {
+			if !slices.ContainsFunc(s.Members, func(m facts.Member) bool { return m.ID == id }) {
+				h.removedAt = s.ObservedAt
+			}
+		}
+		h.hanging = nil
+		for _, m := range s.Members {
+			if hangs(m) {
+				h.hanging = append(h.hanging, m.ID)
+			}
+		}
+		stillUsed := !h.removedAt.IsZero() && s.ObservedAt.Sub(h.removedAt) < usedAfterRemoval
+		h.on.Store(len(h.hanging) > 0 || (stillUsed || slices.ContainsFunc(s.Members, isLate)) && slices.ContainsFunc(s.Members, isPrompt))
 	}
 }
 

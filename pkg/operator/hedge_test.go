@@ -114,6 +114,30 @@ func TestRequestsAreRepeatedBesideALateVoterIfAnotherIsPrompt(t *testing.T) {
 	}
 }
 
+func TestRequestsAreRepeatedWhileAPIServersMayUseARemovedVoterThatHangs(t *testing.T) {
+	for name, test := range map[string]struct {
+		version string
+		remain  int
+		after   time.Duration
+		want    bool
+	}{
+		"it was removed":          {"3.6.5", 2, usedAfterRemoval - time.Second, true},
+		"it was removed long ago": {"3.6.5", 2, usedAfterRemoval, false},
+		"it has recovered":        {"3.6.5", 3, 0, false},
+		"it was dead":             {"", 2, 0, false},
+	} {
+		h, before, after := new(hedge), factstest.New(factstest.Unhealthy(factstest.C, 0)), factstest.New()
+		before.Members[2].Version = test.version
+		h.see(&before)
+		after.Members, after.ObservedAt = after.Members[:test.remain], time.Unix(1, 0)
+		h.see(&after)
+		after.ObservedAt = after.ObservedAt.Add(test.after)
+		if h.see(&after); h.isOn() != test.want {
+			t.Errorf("%s: requests are repeated: %t", name, h.isOn())
+		}
+	}
+}
+
 func TestRequestsAreRepeatedUntilTheFirstPass(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := new(hedge)
