@@ -1409,8 +1409,9 @@ var Entries = []Entry{
 		Unblock:       "stop other work on that disk, or replace the node with one that has a faster disk; " + measurements + " shows the times",
 		DegradedAfter: AtOnce},
 	{Reason: MemberDiskHangs, Rule: R21_4, Group: "The gate",
-		Message:       "the disk of {subject} is too slow or hangs: no WAL sync finishes, and the member serves no reads",
-		Unblock:       "look for I/O errors with `oc debug node/{subject} -- chroot /host dmesg`; repair the disk, or replace the node",
+		Message: "the disk of {subject} is too slow or hangs: no WAL sync finishes, and the member serves no reads",
+		Unblock: "look for I/O errors with `oc debug node/{subject} -- chroot /host dmesg`; if the disk hangs and the other voters are healthy, " +
+			"power off {subject}, because the API servers keep waiting for it; then repair the disk, or replace the node",
 		DegradedAfter: AtOnce},
 	{Reason: MemberUnsteady, Rule: R21_4, Group: "The gate",
 		Message:       "{subject} has failed to serve reads in time several times within " + timeouts.Text(timeouts.CarryWindow),

@@ -17,6 +17,9 @@ const (
 	SlowEvery = 200 * time.Millisecond
 )
 
+// Hang is the delay of a sync that never ends.
+const Hang = time.Hour
+
 // Host is what a fault is done to.
 type Host interface {
 	Start() error
@@ -151,7 +154,7 @@ var All = []Fault{
 		Undo: healDisk, Effect: Slow, OnEtcd: true, Needs: "fsync", Often: 1,
 	},
 	{
-		Act:  slowDisk("hang-disk", "let no sync of the running etcd finish", time.Hour),
+		Act:  slowDisk("hang-disk", "let no WAL sync of the running etcd finish", Hang),
 		Undo: healDisk, Effect: Down, OnEtcd: true, Needs: "fsync", Often: 1,
 	},
 	{

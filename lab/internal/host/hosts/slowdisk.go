@@ -6,11 +6,14 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/openshift/cluster-etcd-operator/lab/internal/host/faults"
 )
 
 // attachDeadline is how long strace may take to attach to etcd, or to detach.
@@ -37,12 +40,28 @@ func (h *Host) SlowDisk(delay time.Duration) error {
 		defer log.Close()
 		command := exec.Command("strace", "-fqq", "-o", os.DevNull, "-e", "trace=fdatasync",
 			"-e", fmt.Sprintf("inject=fdatasync:delay_exit=%d", delay.Microseconds()), "-p", strconv.Itoa(below[i]))
+		if delay == faults.Hang {
+			// If a commit of the database hangs too, /readyz fails and the gateway spares the API server that member.
+			// A real API server goes on using it.
+			command.Args = append(command.Args, onlyWAL(below[i])...)
+		}
 		command.Stderr = log
 		if h.tracer, err = h.settings.Reaper.Start(command); err != nil {
 			return fmt.Errorf("%w; this fault needs the strace package", err)
 		}
 		return h.awaitTracer(below[i])
 	})
+}
+
+// onlyWAL returns the arguments that limit strace to the WAL files that a process has open.
+func onlyWAL(pid int) (arguments []string) {
+	open, _ := filepath.Glob(fmt.Sprintf("/proc/%d/fd/*", pid))
+	for _, link := range open {
+		if path, _ := os.Readlink(link); filepath.Ext(path) == ".wal" {
+			arguments = append(arguments, "-P", path)
+		}
+	}
+	return arguments
 }
 
 // awaitTracer returns when strace has attached, so that a fault which was not injected is an error.

@@ -1,5 +1,5 @@
 name: half-broken-disks
-about: A disk takes more than a second for a sync, fills up, and hangs. Each is named; only that host can be drained, and it is replaced. It needs strace.
+about: A disk takes more than a second for a sync, fills up, and hangs. Each is named; only that host can be drained, and it is powered off and replaced. It needs strace.
 control-planes: 3
 operator-pod: true
 operator-on: $other
@@ -12,7 +12,7 @@ max-write-gap: 20s
 # A member that serves nothing is removed before its replacement joins (R6.1).
 min-voters: 2
 gone: [$old]
-deadline: 14m
+deadline: 21m
 steps:
 - wait:
     until: healthyVoters == 3 and count(guards, .ready) == 3 and all(machines, .hooked) and budget.disruptionsAllowed == 1
@@ -27,7 +27,10 @@ steps:
 - wait: {until: 'not member("$old").leader and budget.disruptionsAllowed == 0', within: 30s}
 - drain: {node: $other, expect: refused, within: 15s}
 - uncordon: {node: $other}
-- drain: {node: $old, within: 3m}
+- cordon: {node: $old}
+- evict: {guard: $old, within: 3m}
+# If an eviction fails at the slow member, Kubernetes holds that pod's budget for 2 minutes. That can happen several times.
+- drain: {node: $old, within: 7m}
 - uncordon: {node: $old}
 - heal-disk: {host: $old}
 - fill-disk: {host: $old}
@@ -42,9 +45,17 @@ steps:
 - free-disk: {host: $old}
 - wait: {until: budget.disruptionsAllowed == 1, within: 90s}
 - hang-disk: {host: $old}
-- wait:
-    until: 'let c = condition("EtcdMembersDegraded"); c.status == "True" and c.message contains "the disk of $old is too slow or hangs"'
+# Some of the API server's caches now stand still, and with them the watches of the lab and of controllers. So ask as a user does.
+- run:
+    only-checks: true
+    command:
+    - sh
+    - -c
+    - >-
+      kubectl get etcd cluster --request-timeout=2s -o jsonpath='{.status.conditions[?(@.type=="EtcdMembersDegraded")].message}' |
+      grep "the disk of $old is too slow or hangs.*power off $old"
     within: 1m
+- terminate: {host: $old}
 - create: {machine: master-3, like: $old}
 - delete: {machine: $old}
 - wait: {until: 'not machine("$old").exists and healthyVoters == 3', within: 5m}
