@@ -21,8 +21,8 @@ import (
 const rereadTimeout = 10 * time.Second
 
 // liveListTimeout bounds the lists that are read for it: one that hangs leaves time for the rest, and for the write.
-// It must leave time for a few attempts of 3 s each (rule R10.7): so long an API server waits for a cache that a hanging
-// member feeds, before it reads etcd itself.
+// If a hanging member feeds an API server's cache, that waits 3 s before it reads etcd itself. So the limit must allow
+// for those 3 s and a few repeats (rule R10.7).
 const liveListTimeout = 4500 * time.Millisecond
 
 // cacheTrustTime is how long a live list confirms the cache of a kind that rarely changes. A pass may be older than that
