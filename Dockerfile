@@ -1,5 +1,5 @@
 # Both images are arguments: a release builds from its own, which are not public.
-ARG BUILDER_IMAGE=docker.io/library/golang:1.26
+ARG BUILDER_IMAGE=docker.io/library/golang:1.27
 ARG BASE_IMAGE=registry.access.redhat.com/ubi9/ubi-minimal:latest
 
 FROM ${BUILDER_IMAGE} AS builder

@@ -68,7 +68,7 @@ release: ## Check, record, build and tag the release VERSION; see docs/dev/relea
 	@GO=$(GO) hack/release.sh '$(if $(filter command line,$(origin VERSION)),$(VERSION))'
 
 # It is no dependency of the module, and no part of CI, because its database is on the internet.
-GOVULNCHECK ?= golang.org/x/vuln/cmd/govulncheck@v1.10.0
+GOVULNCHECK ?= golang.org/x/vuln/cmd/govulncheck@v1.11.0
 .PHONY: vulncheck
 vulncheck: ## Look for known vulnerabilities in the code that the binaries call, with govulncheck
 	GOBIN='$(CURDIR)/bin/tools' $(GO) install $(GOVULNCHECK)

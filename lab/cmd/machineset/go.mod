@@ -1,6 +1,6 @@
 module github.com/openshift/cluster-etcd-operator/lab/cmd/machineset
 
-go 1.26.0
+go 1.27.0
 
 tool github.com/openshift/cluster-control-plane-machine-set-operator/cmd/control-plane-machine-set-operator
 

@@ -61,7 +61,7 @@ type server struct {
 }
 
 func (s server) ask(ctx context.Context, query string) ([]history.Series, error) {
-	answer, _, err := s.QueryRange(ctx, query, s.span)
+	answer, _, _, err := s.QueryRange(ctx, query, s.span)
 	if err != nil {
 		return nil, fmt.Errorf("ask Prometheus for %s: %w", query, err)
 	}
