@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"uuid"
 
 	configv1 "github.com/openshift/api/config/v1"
 	"github.com/openshift/library-go/pkg/controller/controllercmd"
 	"github.com/openshift/library-go/pkg/operator/events"
 	"github.com/openshift/library-go/pkg/serviceability"
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/util/uuid"
 	"k8s.io/apimachinery/pkg/version"
 	"k8s.io/apiserver/pkg/server"
 	"k8s.io/component-base/logs"
@@ -127,7 +127,7 @@ func newIdentity() (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("create an identity for the lease: %w", err)
 	}
-	return host + "_" + string(uuid.NewUUID()), nil
+	return host + "_" + uuid.New().String(), nil
 }
 
 func leaseName(l configv1.LeaderElection) string {

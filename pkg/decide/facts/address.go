@@ -36,9 +36,9 @@ func ParsePeerURL(object, raw string) (netip.Addr, error) {
 		return addr, nil
 	}
 	value := raw
-	if i := strings.LastIndexByte(raw, '@'); i >= 0 {
+	if _, host, found := strings.CutLast(raw, "@"); found {
 		// The text before it may be a password.
-		value = "..." + raw[i:]
+		value = "...@" + host
 	}
 	return netip.Addr{}, &InputError{Object: object, Field: "peerURLs", Value: value, Problem: problem,
 		Remedy: "check `etcdctl member list`; a valid peer URL looks like https://192.0.2.10:2380 or https://[2001:db8::10]:2380"}

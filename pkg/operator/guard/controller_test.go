@@ -330,9 +330,9 @@ func TestAPassThatSeesNothingDoesNotReportThatAWaitHasEnded(t *testing.T) {
 		"no object is known": func(w *world.World) {
 			w.MachineAPI, w.MachineList, w.Machines = facts.Unknown, facts.Unknown, nil
 		},
-		"no member list could be read": func(w *world.World) { w.MemberList, w.Members = facts.Unknown, nil },
-		"no guards are known":          func(w *world.World) { w.GuardList, w.Guards = facts.Unknown, nil },
-		"no Nodes are known":           func(w *world.World) { w.NodeList, w.Nodes = facts.Unknown, nil },
+		"no member list could be read":                              func(w *world.World) { w.MemberList, w.Members = facts.Unknown, nil },
+		"no guards are known":                                       func(w *world.World) { w.GuardList, w.Guards = facts.Unknown, nil },
+		"no Nodes are known":                                        func(w *world.World) { w.NodeList, w.Nodes = facts.Unknown, nil },
 		"a member is listed twice, so the operator changes nothing": func(w *world.World) { w.Members = append(w.Members, w.Members[0]) },
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+	"uuid"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/uuid"
 	"k8s.io/apimachinery/pkg/util/wait"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/tools/leaderelection"
@@ -37,7 +37,7 @@ const mostPodReads = 10
 var ErrDeposed = errors.New("this process has lost the leader lease")
 
 // PodIdentity returns a new identity for the operator's process in a pod.
-func PodIdentity(pod string) string { return pod + "_" + string(uuid.NewUUID()) + fencedSuffix }
+func PodIdentity(pod string) string { return pod + "_" + uuid.New().String() + fencedSuffix }
 
 // podOf returns the pod in an identity of PodIdentity; it is empty for any other identity.
 func podOf(identity string) string {
