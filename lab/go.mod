@@ -212,7 +212,7 @@ require (
 	k8s.io/kms v0.36.8 // indirect
 	k8s.io/kube-aggregator v0.36.8 // indirect
 	k8s.io/kube-controller-manager v0.36.8 // indirect
-	k8s.io/kube-openapi v0.0.0-20260519202549-bbf5c5577288 // indirect
+	k8s.io/kube-openapi v0.0.0-20260821135717-be32def86098 // indirect
 	k8s.io/kube-proxy v0.36.8 // indirect
 	k8s.io/kube-scheduler v0.36.8 // indirect
 	k8s.io/kubelet v0.36.8 // indirect

@@ -108,7 +108,7 @@ require (
 	k8s.io/apiserver v0.36.8 // indirect
 	k8s.io/cluster-bootstrap v0.36.8 // indirect
 	k8s.io/component-base v0.36.8 // indirect
-	k8s.io/kube-openapi v0.0.0-20260519202549-bbf5c5577288 // indirect
+	k8s.io/kube-openapi v0.0.0-20260821135717-be32def86098 // indirect
 	k8s.io/utils v0.0.0-20261209134722-0fdc4ec4e9cd // indirect
 	sigs.k8s.io/apiserver-network-proxy/konnectivity-client v0.36.0 // indirect
 	sigs.k8s.io/json v0.0.0-20260909141634-11ed52e25bc5 // indirect
