@@ -3,12 +3,15 @@
 package etcd
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
@@ -16,6 +19,8 @@ import (
 	"github.com/openshift/cluster-etcd-operator/internal/offsite"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient/etcdclienttest"
+	"github.com/openshift/cluster-etcd-operator/pkg/host/backup"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/restore"
 	memberstart "github.com/openshift/cluster-etcd-operator/pkg/host/start"
 	"github.com/openshift/cluster-etcd-operator/test/integration/s3"
@@ -106,4 +111,30 @@ func TestARestoreRecordsWhereOffsiteCopiesWent(t *testing.T) {
 	settings[offsite.Recipients] = "age1leaked"
 	config.Fetch.Settings = s3.WriteSettings(t, t.TempDir(), settings)
 	records(offsite.Unknown)
+}
+
+// After any other failure, the next attempt comes ten minutes later.
+func TestANewEtcdIsBackedUpSoonAfterItsFirstWrite(t *testing.T) {
+	t.Parallel()
+	c := start(t, etcdclienttest.Options{Voters: 1})
+	h, folder := c.hosts[0], t.TempDir()
+	reports := func(what, text string) {
+		c.eventually(t, what, func(*etcdclient.Client) error {
+			status, err := os.ReadFile(filepath.Join(folder, backup.StatusFile))
+			if err == nil && !strings.Contains(string(status), text) {
+				return errors.New(string(status))
+			}
+			return err
+		})
+	}
+	ctx, stop := context.WithCancel(t.Context())
+	var running sync.WaitGroup
+	defer running.Wait()
+	defer stop()
+	running.Go(func() {
+		backup.Keep(ctx, backup.Config{DiskBytes: sharedDisk, Endpoint: h.url(clientPort), TLS: c.files, Kubernetes: t.TempDir(), Now: time.Now, Log: t.Output()}, folder)
+	})
+	reports("the backup of an empty etcd fails", string(reason.BackupFailed))
+	c.put(t, h, 0, 10)
+	reports("there is a backup", string(reason.BackupsCurrent))
 }
