@@ -117,7 +117,7 @@ func addConsent(command *cobra.Command, c *restore.Config) {
 	flags := command.Flags()
 	yes := flags.Bool("yes", false, "do not ask for confirmation; without a terminal, nothing is asked anyway")
 	flags.StringSliceVar(&c.Override, "override", nil, "go on despite the refusal with this `NAME`, which the refusal prints")
-	flags.BoolVar(&c.Force, "force", false, "override all refusals that offer --override; those for a split brain and for disk space do not")
+	flags.BoolVar(&c.Force, "force", false, "override all refusals that offer --override, except RestoreFindsStranger")
 	command.PreRun = func(*cobra.Command, []string) {
 		if !*yes && term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stdout.Fd())) {
 			c.Confirm = func(ctx context.Context) error { return confirm(ctx, os.Stdin, os.Stdout) }
