@@ -10,7 +10,7 @@
 //   - Last copy: no program destroys the last copy of an acknowledged write. Backups do not count, since they are pruned.
 //   - Readable: the API servers have each key with which an object is encrypted.
 //   - Right advice: if quorum-restore.sh names a better host, that one has later data, and can be passed over if it is
-//     damaged.
+//     damaged. It never asks to disable a voter that has quorum.
 //   - Rising revisions: a restored cluster begins above all that clients have seen, given a right clock or the bucket.
 //   - Way back: all hosts can become voters again without a further fault, and without a restore unless quorum is lost
 //     for good. There is one known exception, which takes two restores: see wronglyFenced.

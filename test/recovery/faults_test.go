@@ -188,6 +188,15 @@ func TestFaultsOfTheThirdReleaseAreFound(t *testing.T) {
 			violates: "last copy: quorum-restore.sh gives up a write that the bucket", change: ignoresBucket,
 		},
 		{
+			name: "only the member on this host is asked for quorum", budget: budget{restores: 1, damages: 1},
+			violates: "right advice: quorum-restore.sh asks to disable",
+			change: restoreSees(func(s *restore.Situation) {
+				for i := range s.Others {
+					s.Others[i].Serves = false
+				}
+			}),
+		},
+		{
 			name: "disabled.json outlives its cluster", budget: budget{restores: 2, crashes: 2},
 			violates: "one cluster", change: func(w *world) { w.keepsMarker = true },
 		},

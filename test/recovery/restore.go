@@ -176,6 +176,8 @@ func (m *mover) refuse(i int, why []reason.Finding) {
 
 func hostNamed(f reason.Finding) int { return slices.Index(names[:], factstest.Host(f.Subject)) }
 
+func (m *mover) servingVoters() set { return m.serving & m.from.clusters[m.from.newest].voters }
+
 // copy plans the restored cluster, and reports whether the restore goes on.
 func (m *mover) copy(i int, c *command) bool {
 	s, h := m.from, &m.from.hosts[i]
@@ -194,6 +196,9 @@ func (m *mover) copy(i int, c *command) bool {
 		if d = m.restore(situation); d.Why[0].Reason == reason.LaterDataElsewhere {
 			m.fail(restoreRefuses, only(i), "right advice: quorum-restore.sh insists on a host whose data is damaged")
 		}
+	}
+	if f := d.Why[0]; c.own && f.Reason == reason.RestoreWaitsForHost && m.servingVoters().has(hostNamed(f)) {
+		m.fail(restoreRefuses, only(i), "right advice: quorum-restore.sh asks to disable a voter that has quorum")
 	}
 	if d.Step == restore.Refuse {
 		m.refuse(i, d.Why)
@@ -377,7 +382,7 @@ func (m *mover) askHost(i, j int, cluster uint8) restore.Host {
 	claims := m.past(restore.Confirm).has(j) || other.pending.cluster != 0 && !other.abandoned
 	confirms := m.reports[j] == facts.HostDisabled || m.reports[j] == facts.HostWaitsForQuorum
 	if other.running {
-		o.Runs = facts.True
+		o.Runs, o.Serves = facts.True, m.servingVoters().has(j)
 	} else if !claims && (other.disabled == cluster || other.disabled != 0 && confirms) {
 		o.Runs, o.Outvoted = facts.False, other.data.outvoted
 	}

@@ -1706,7 +1706,7 @@ var Entries = []Entry{
 		Unblock: "check --kubeconfig, and that `api` leads to the new host"},
 	{Reason: QuorumNotLost, Rule: R17_5, Group: "Restores",
 		Message: "the cluster has quorum, so it needs no restore",
-		Unblock: "to replace a lost member, see docs/replace-machine.md#if-the-old-host-is-dead"},
+		Unblock: "leave the members that serve running; to repair or replace another, see docs/troubleshooting.md#a-member-is-down"},
 	{Reason: LaterDataElsewhere, Rule: R17_5, Group: "Restores", Traits: Overridable,
 		Message: "{subject} has data up to revision {have}, and this host only up to {need}",
 		Unblock: "run the command on {subject} instead, unless its data is damaged"},

@@ -37,6 +37,7 @@ func TestWhatHappensNext(t *testing.T) {
 		"one is disabled, and the other one is named as lost":         {facts.Unknown, []Host{host(1, off), lost(host(2, silent))}, 1, "Restore [RestorePossible ]", false},
 		"the disk is full, and nothing is taken from the cluster":     {facts.True, []Host{host(1, on)}, 0, "Refuse [RestoreWaitsForRoom ]", false},
 		"own data, while the cluster has quorum":                      {facts.True, []Host{host(1, on)}, 1, "Refuse [QuorumNotLost ]", true},
+		"own data, while the others have quorum":                      {facts.Unknown, []Host{later(host(1, on)), {Runs: on, Serves: true}}, 1, "Refuse [QuorumNotLost ]", true},
 		"own data, and another host has later ones":                   {facts.False, []Host{later(host(1, on))}, 1, "Refuse [LaterDataElsewhere master-1]", true},
 		"T7 of two hosts with later data the best is named":           {facts.False, []Host{later(host(1, on)), {Name: "best", Revision: 12}}, 1, "Refuse [LaterDataElsewhere best]", true},
 		"own data, and another host has the same":                     {facts.False, []Host{{Runs: off, Revision: 10}}, 1, "Restore [RestorePossible ]", true},

@@ -136,8 +136,12 @@ func (r *restoring) askHost(ctx context.Context, address string) (h decide.Host,
 	asked.Go(func() { recorded = r.recorded(ctx, address) })
 	h, data := r.runs(ctx, address)
 	h.Revision, h.Outvoted = data.Revision, data.Outvoted
-	if _, status, err := r.client.Status(ctx, start.URL(address, start.ClientPort)); err == nil {
-		h.Revision = status.Revision
+	endpoint := start.URL(address, start.ClientPort)
+	if _, status, err := r.client.Status(ctx, endpoint); err == nil {
+		if h.Revision = status.Revision; r.own && status.Leader != 0 {
+			_, err := r.client.MemberList(ctx, []string{endpoint})
+			h.Serves = err == nil
+		}
 	}
 	asked.Wait()
 	h.Recorded = recorded

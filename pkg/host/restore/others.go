@@ -107,6 +107,10 @@ func (r *restoring) ask(ctx context.Context) error {
 	}
 	r.found, r.lagging = s, !s.Quorum.Holds()
 	r.refuse(decide.Refusals(s)...)
+	if slices.Contains(r.refused, reason.Finding{Reason: reason.QuorumNotLost}) {
+		// The remedies of further checks would stop members that serve.
+		return errRefused
+	}
 	if r.isLoneArbiter() {
 		r.refuse(reason.Finding{Reason: reason.OnlyArbiterLeft})
 	}

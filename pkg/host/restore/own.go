@@ -120,7 +120,7 @@ func (r *restoring) save(ctx context.Context, member string) error {
 	}
 	// The copy takes long. After a refusal, it is made only if it can show another one.
 	mayBeBehind := len(r.withoutData)+len(decide.Later(decide.Source{Revision: r.found.Revision}, r.sources)) > 0
-	if len(r.refused) > 0 && (r.found.Free < r.need || r.own && (r.found.Quorum.Holds() || !mayBeBehind)) {
+	if len(r.refused) > 0 && (r.found.Free < r.need || r.own && !mayBeBehind) {
 		return errRefused
 	}
 	fmt.Fprintf(r.Out, "Copying %s...\n", member)
