@@ -362,6 +362,7 @@ func (m *mover) restoreSituation(i int, c *command) (situation restore.Situation
 				continue
 			}
 			if o := m.askHost(i, j, c.cluster); c.members.has(j) || restore.FormerCounts(o) {
+				o.Serves = c.own && o.Runs.Holds() && m.servingVoters().has(j)
 				situation.Others, asked = append(situation.Others, o), asked|only(j)
 				if o.Runs.Fails() {
 					c.members, more = c.members|s.hosts[j].file.endpoints, true
@@ -382,7 +383,7 @@ func (m *mover) askHost(i, j int, cluster uint8) restore.Host {
 	claims := m.past(restore.Confirm).has(j) || other.pending.cluster != 0 && !other.abandoned
 	confirms := m.reports[j] == facts.HostDisabled || m.reports[j] == facts.HostWaitsForQuorum
 	if other.running {
-		o.Runs, o.Serves = facts.True, m.servingVoters().has(j)
+		o.Runs = facts.True
 	} else if !claims && (other.disabled == cluster || other.disabled != 0 && confirms) {
 		o.Runs, o.Outvoted = facts.False, other.data.outvoted
 	}

@@ -17,8 +17,8 @@ type Host struct {
 	// Runs is True if etcd answers there, and False if the host itself shows that etcd was disabled or that its pod was
 	// taken away. Silence proves nothing.
 	Runs facts.Fact
-	// Serves: its member has given a linearizable member list, so the others have quorum without this host. Only a
-	// restore of this host's own data asks.
+	// Serves: the others have quorum without this host, in a cluster that no restore has replaced. It is not set for a
+	// rollback, which may end a cluster that serves.
 	Serves bool
 	// Answers: the etcd pod runs there, with or without etcd.
 	Answers bool
@@ -90,7 +90,7 @@ func Decide(s Situation) Decision {
 	if s.Free < s.Need {
 		return Decision{Step: Refuse, Why: []reason.Finding{{Reason: reason.RestoreWaitsForRoom, Have: mebibytes(s.Free), Need: mebibytes(s.Need) + 1}}}
 	}
-	if s.Own && (s.Quorum.Holds() || slices.ContainsFunc(s.Others, func(h Host) bool { return h.Serves })) {
+	if s.Own && s.Quorum.Holds() || slices.ContainsFunc(s.Others, func(h Host) bool { return h.Serves }) {
 		return Decision{Step: Refuse, Why: []reason.Finding{{Reason: reason.QuorumNotLost}}}
 	}
 	if s.Rotated {

@@ -138,14 +138,23 @@ func (r *restoring) askHost(ctx context.Context, address string) (h decide.Host,
 	h.Revision, h.Outvoted = data.Revision, data.Outvoted
 	endpoint := start.URL(address, start.ClientPort)
 	if _, status, err := r.client.Status(ctx, endpoint); err == nil {
-		if h.Revision = status.Revision; r.own && status.Leader != 0 {
-			_, err := r.client.MemberList(ctx, []string{endpoint})
-			h.Serves = err == nil
+		h.Revision = status.Revision
+		if (r.own || r.chooses) && status.Leader != 0 {
+			list, err := r.client.MemberList(ctx, []string{endpoint})
+			h.Serves = err == nil && !r.hasLeft(list.ClusterID)
 		}
 	}
 	asked.Wait()
 	h.Recorded = recorded
 	return h, strings.Fields(data.Endpoints)
+}
+
+// hasLeft reports whether this host has set a cluster's data aside, and takes part in another one. If the first still
+// serves, that is a split brain.
+func (r *restoring) hasLeft(cluster uint64) bool {
+	present, err := clusterOf(r.data, r.HostFolder)
+	return err == nil && present != strconv.FormatUint(cluster, 16) &&
+		slices.ContainsFunc(start.Archives(r.DataDirectory), func(a start.Archive) bool { return a.Cluster == cluster })
 }
 
 // recorded asks a host for the highest revision that it has on record; 0 if it reports none.

@@ -107,8 +107,9 @@ func (r *restoring) ask(ctx context.Context) error {
 	}
 	r.found, r.lagging = s, !s.Quorum.Holds()
 	r.refuse(decide.Refusals(s)...)
-	if slices.Contains(r.refused, reason.Finding{Reason: reason.QuorumNotLost}) {
-		// The remedies of further checks would stop members that serve.
+	if needless := (reason.Finding{Reason: reason.QuorumNotLost}); slices.Contains(r.refused, needless) {
+		// The remedies of other refusals would stop members, or their repair.
+		r.refused = []reason.Finding{needless}
 		return errRefused
 	}
 	if r.isLoneArbiter() {

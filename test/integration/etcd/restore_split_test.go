@@ -5,10 +5,13 @@ package etcd
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
 	"github.com/openshift/cluster-etcd-operator/pkg/host/files"
@@ -96,6 +99,68 @@ func TestASurvivorWithoutQuorumIsReadAndNoDamagedHostBlocksIt(t *testing.T) {
 			t.Errorf("with --force: %v, after:\n%s", err, &said)
 		}
 	})
+}
+
+const saysQuorum, saysDisable = "the cluster has quorum", "disable-etcd.sh"
+
+// adviceIs checks the refusals of quorum-restore.sh, and of cluster-restore.sh --at latest.
+func (c *cluster) adviceIs(t *testing.T, h *host, when, want, unwanted string) {
+	t.Helper()
+	config := c.restoreOn(t, h, "")
+	config.DryRun = true
+	// An hour a call, so that it does not wait for the other pods to end.
+	var hours atomic.Int64
+	config.Now = func() time.Time { return time.Now().Add(time.Duration(hours.Add(1)) * time.Hour) }
+	for _, config.At.Latest = range []bool{false, true} {
+		if said := fmt.Sprint(restore.Run(t.Context(), config)); !strings.Contains(said, want) || strings.Contains(said, unwanted) {
+			t.Errorf("%s, latest %t: %s", when, config.At.Latest, said)
+		}
+	}
+}
+
+// R17.5
+func TestAHostWhoseMemberIsDownSaysThatTheOthersHaveQuorum(t *testing.T) {
+	t.Parallel()
+	c := startAsPods(t, 3)
+	h := c.hosts[0]
+	c.put(t, h, 0, 10)
+	h.process.Kill()
+	c.put(t, c.hosts[1], 10, 20)
+	member := filepath.Join(h.data(), "member")
+	c.adviceIs(t, h, "with older data", saysQuorum, saysDisable)
+	must(t, os.WriteFile(filepath.Join(member, "snap", "db"), []byte("no database"), 0o600))
+	c.adviceIs(t, h, "with unreadable data", saysQuorum, saysDisable)
+	must(t, os.WriteFile(filepath.Join(member, "differs"), nil, 0o600))
+	c.adviceIs(t, h, "with outvoted data", saysQuorum, saysDisable)
+	must(t, os.RemoveAll(member))
+	c.adviceIs(t, h, "without data", saysQuorum, saysDisable)
+
+	// For a moment, the last member still names a leader.
+	c.hosts[2].process.Kill()
+	c.adviceIs(t, h, "without quorum", saysDisable, saysQuorum)
+}
+
+// R17.5
+func TestTheQuorumOfAReplacedClusterIsNoReasonToLeaveItRunning(t *testing.T) {
+	t.Parallel()
+	c := startAsPods(t, 3)
+	h, others := c.hosts[0], c.hosts[1:]
+	c.put(t, h, 0, 10)
+	config := c.restoreOn(t, h, c.backUp(t, h))
+	h.process.Kill()
+	for _, other := range others {
+		other.process.Kill()
+		config.Lost = append(config.Lost, other.address.String())
+	}
+	c.restores(t, h, config, 10)
+	h.process.Kill()
+	for _, other := range others {
+		must(t, files.WriteJSON(t.Context(), filepath.Join(other.data(), memberstart.RevisionFile), memberstart.Revision{MaxRevision: 11}))
+		c.serveState(t, other)
+		c.startAgain(t, other)
+	}
+	c.put(t, others[0], 10, 20)
+	c.adviceIs(t, h, "in a split brain", saysDisable, saysQuorum)
 }
 
 // R17.1

@@ -416,33 +416,6 @@ func TestTheDataOfTheLastHostAreRestoredWithoutABackup(t *testing.T) {
 }
 
 // R17.5
-func TestAHostWhoseMemberIsDownSaysThatTheOthersHaveQuorum(t *testing.T) {
-	c := startAsPods(t, 3)
-	h, serving := c.hosts[0], c.hosts[1]
-	c.put(t, h, 0, 10)
-	h.process.Kill()
-	c.put(t, serving, 10, 20)
-	config := c.restoreOn(t, h, "")
-	config.DryRun = true
-	refuses := func(data, want, unwanted string) {
-		t.Helper()
-		if err := fmt.Sprint(restore.Run(t.Context(), config)); !strings.Contains(err, want) || strings.Contains(err, unwanted) {
-			t.Errorf("with %s data: %s", data, err)
-		}
-	}
-	const quorum, disable = "the cluster has quorum", "disable-etcd.sh"
-	refuses("older", quorum, disable)
-	must(t, os.WriteFile(filepath.Join(h.data(), "member", "snap", "db"), []byte("no database"), 0o600))
-	refuses("unreadable", quorum, disable)
-	must(t, os.RemoveAll(filepath.Join(h.data(), "member")))
-	refuses("no", quorum, disable)
-
-	// For a moment, the last member still names a leader.
-	c.hosts[2].process.Kill()
-	refuses("no quorum and no", disable, quorum)
-}
-
-// R17.5
 func TestARestoreWithoutABackupKeepsTheLastWriteBeforeACrash(t *testing.T) {
 	c := startAsPods(t, 3)
 	h := c.hosts[0]
