@@ -31,7 +31,7 @@ const (
 // PeerCounts is what a member's metrics say about one peer. ReachPeer is the better source (rule R21.2).
 type PeerCounts struct {
 	// Active stays true for minutes after a link has begun to drop packets, and after the member has joined or received
-	// a snapshot it can stay true for good.
+	// a snapshot it can stay true for good. After one failed request it can stay false for good.
 	Active bool
 	// Disconnects counts how often the peer became inactive, Checks how often etcd looked at its probers for the peer.
 	Disconnects, Checks uint64

@@ -166,7 +166,7 @@ func askMember(ctx context.Context, from *etcdclient.Member, config *tls.Config,
 		peers, err = etcdclient.Peers(ctx, "https://"+net.JoinHostPort(host, metricsPort), config)
 	}
 	if err == nil {
-		history.judge(from.ID, reading{time.Now(), peers}, links)
+		history.judge(from.ID, reading{at: time.Now(), peers: peers}, links)
 	}
 }
 

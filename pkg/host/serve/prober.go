@@ -19,6 +19,9 @@ const (
 	proberWindow = 3*failingInterval + time.Second
 	// readingsKept covers a window and the time before it, also if passes are slow.
 	readingsKept = 45 * time.Second
+	// probersSettle is how long after a break they have surely failed for a whole window: a probe may hang for three
+	// intervals, and etcd may look at it only one healthyInterval later.
+	probersSettle = 3*failingInterval + healthyInterval + proberWindow
 )
 
 // ProberHistory keeps recent metrics of the members whose hosts do not probe links. Its zero value is empty. A nil
@@ -31,6 +34,8 @@ type ProberHistory struct {
 type reading struct {
 	at    time.Time
 	peers map[facts.MemberID]etcdclient.PeerCounts
+	// inactiveSince has the first reading of each inactive peer's outage, which may no longer be kept.
+	inactiveSince map[facts.MemberID]time.Time
 }
 
 // judge adds a member's reading, and fills in the links from that member.
@@ -38,6 +43,8 @@ func (h *ProberHistory) judge(from facts.MemberID, now reading, links []facts.Li
 	readings := h.add(from, now)
 	for i := range links {
 		switch l := &links[i]; {
+		case !now.peers[l.To].Active && recovered(readings, l.To):
+			l.Reaches = facts.True
 		case !now.peers[l.To].Active:
 			l.Reaches, l.Error = facts.False, "the peer is inactive; etcd's container log has the cause"
 		case h == nil:
@@ -62,22 +69,46 @@ func (h *ProberHistory) add(from facts.MemberID, now reading) []reading {
 			kept[id] = readings[i:]
 		}
 	}
+	var before reading
+	if n := len(kept[from]); n > 0 {
+		before = kept[from][n-1]
+	}
+	now.inactiveSince = map[facts.MemberID]time.Time{}
+	for id, counts := range now.peers {
+		if since, was := before.inactiveSince[id]; was && unbroken(before.peers[id], counts) {
+			now.inactiveSince[id] = since
+		} else if !counts.Active {
+			now.inactiveSince[id] = now.at
+		}
+	}
 	kept[from] = append(kept[from], now)
 	h.readings = kept
 	return kept[from]
 }
 
-// proberSucceeds judges the link to a peer that is active in the last of some readings.
+// unbroken reports whether the peer has neither come nor gone between two readings, and the member has not restarted.
+func unbroken(before, after etcdclient.PeerCounts) bool {
+	return before.Active == after.Active && before.Disconnects == after.Disconnects && before.Checks <= after.Checks
+}
+
+// recovered reports whether the probers reach a peer that has long been inactive. One failed request makes a peer inactive,
+// and while its streams stay open, nothing makes it active again.
+func recovered(readings []reading, to facts.MemberID) bool {
+	if len(readings) == 0 {
+		return false
+	}
+	now := readings[len(readings)-1]
+	return now.peers[to].Checks > 0 && now.at.Sub(now.inactiveSince[to]) >= probersSettle && proberSucceeds(readings, to).Holds()
+}
+
+// proberSucceeds judges the link to a peer by the last of some readings.
 func proberSucceeds(readings []reading, to facts.MemberID) facts.Fact {
 	last := len(readings) - 1
 	now := readings[last].peers[to]
 	// first is the oldest reading of today's connection.
 	first := last
-	for ; first > 0; first-- {
-		before := readings[first-1].peers[to]
-		if !before.Active || before.Disconnects != now.Disconnects || before.Checks > readings[first].peers[to].Checks {
-			break
-		}
+	for first > 0 && unbroken(readings[first-1].peers[to], readings[first].peers[to]) {
+		first--
 	}
 	reconnected := first > 0
 	for _, then := range slices.Backward(readings[first:]) {
