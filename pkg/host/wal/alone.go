@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"path/filepath"
 	"slices"
+	"syscall"
 
 	etcdwal "go.etcd.io/etcd/server/v3/storage/wal"
 	"go.etcd.io/raft/v3/raftpb"
@@ -72,6 +73,9 @@ func listAsLearner(db string, id uint64) ([]raftpb.ConfChange, error) {
 
 // appendTo saves entries and a state in the WAL in a directory.
 func (l Log) appendTo(folder string, state raftpb.HardState, entries []raftpb.Entry) error {
+	// A program that this process starts meanwhile would hold the WAL's locks for a moment, and etcd does not wait for them.
+	syscall.ForkLock.RLock()
+	defer syscall.ForkLock.RUnlock()
 	if !etcdwal.Repair(zap.NewNop(), folder) {
 		return errors.New("cannot remove a half-written record from the WAL; check that the disk is writable and not full")
 	}

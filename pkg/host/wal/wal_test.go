@@ -2,8 +2,11 @@ package wal
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"os"
+	"os/exec"
+	"sync"
 	"testing"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -153,6 +156,26 @@ func TestADamagedLogIsLeftAsItIs(t *testing.T) {
 		}
 		if !bytes.Equal(before, must(os.ReadFile(files[1]))) {
 			t.Errorf("%s: the WAL was changed", name)
+		}
+	}
+}
+
+func TestAProgramThatStartsMeanwhileDoesNotKeepTheLogLocked(t *testing.T) {
+	directory, _ := write(t, put(1, 1), state(1, 1))
+	ctx, cancel := context.WithCancel(t.Context())
+	var starters sync.WaitGroup
+	defer starters.Wait()
+	defer cancel()
+	for range 4 {
+		starters.Go(func() {
+			for ctx.Err() == nil {
+				_ = exec.Command("true").Run()
+			}
+		})
+	}
+	for range 200 {
+		if err := GoOnAlone(directory); err != nil {
+			t.Fatal(err)
 		}
 	}
 }
