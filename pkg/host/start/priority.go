@@ -11,6 +11,7 @@ import (
 // Values of ioprio_set(2).
 const (
 	whoProcess = 1
+	unset      = 0
 	bestEffort = 2 << 13
 	idle       = 3 << 13
 )
@@ -36,12 +37,11 @@ func InBackground(do func() error) error {
 	if before, err := os.ReadFile(score); err == nil && os.WriteFile(score, []byte("1000"), 0) == nil {
 		defer func() { _ = os.WriteFile(score, before, 0) }()
 	}
-	done := make(chan error)
-	go func() {
-		// A thread that is never unlocked ends with its goroutine, and its priority with it.
-		runtime.LockOSThread()
-		_, _, _ = unix.Syscall(unix.SYS_IOPRIO_SET, whoProcess, 0, idle)
-		done <- do()
-	}()
-	return <-done
+	// Priority belongs to a thread. It must not end with do: that would kill programs that others have started from it.
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	set := func(priority uintptr) { _, _, _ = unix.Syscall(unix.SYS_IOPRIO_SET, whoProcess, 0, priority) }
+	set(idle)
+	defer set(unset)
+	return do()
 }

@@ -41,3 +41,20 @@ func TestWhatRunsInTheBackgroundComesAfterEverybodyElse(t *testing.T) {
 		t.Errorf("got %v, and then programs have score %s", err, score())
 	}
 }
+
+// The kernel sends Pdeathsig when the thread ends that has started a program, and any goroutine may have used that thread before.
+func TestTheBackgroundLeavesItsThreadAsItWas(t *testing.T) {
+	program := exec.Command("sleep", "0.2")
+	program.SysProcAttr = &unix.SysProcAttr{Pdeathsig: unix.SIGKILL}
+	var thread int
+	err := InBackground(func() error {
+		thread = unix.Gettid()
+		return program.Start()
+	})
+	if err := errors.Join(err, program.Wait()); err != nil {
+		t.Fatal(err)
+	}
+	if priority, _, refused := unix.Syscall(unix.SYS_IOPRIO_GET, whoProcess, uintptr(thread), 0); refused != 0 || priority == idle {
+		t.Errorf("the thread has priority %d, %v", priority, refused)
+	}
+}
