@@ -5,10 +5,10 @@ operator-pod: true
 fsync: true
 # This machine's own disk would add an unknown time.
 data-disks: true
-# A client waits for each answer, and a write takes up to 0.5 s.
-load: {clients: 120, writes: 200}
+# A client waits for each answer, and an answer takes up to 0.8 s on average.
+load: {clients: 200, writes: 200}
 max-write-gap: 10s
-# Under this load, 99 of 100 reads take less than 1.3 s, and half of them more than 0.6 s.
+# Under this load, half of all reads take more than 0.9 s.
 answer-within: 1500ms
 gone: [master-0]
 deadline: 14m
