@@ -5,7 +5,7 @@ operator-pod: true
 fsync: true
 # This machine's own disk would add an unknown time.
 data-disks: true
-# A client waits for each answer, and an answer takes up to 0.8 s on average.
+# A client waits for each answer, which takes about 0.8 s.
 load: {clients: 200, writes: 200}
 max-write-gap: 10s
 # Under this load, half of all reads take more than 0.9 s.
