@@ -1,9 +1,11 @@
 package diagnosis
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
@@ -27,21 +29,21 @@ var kinds = [][2]string{
 	{MemberDown, "a voter fails its health check"},
 	{"MembersNotReached", "most voters did not answer etcdctl, but a read proves quorum, and nothing else shows them to be down"},
 	{MemberRestarting, "never: one member is away for up to " + timeouts.Text(restartTimeout) + " for a rollout or a node update, or is being defragmented"},
-	{"MemberBehind", "a voter has not applied 5,000 committed entries"},
+	{"MemberBehind", fmt.Sprintf("a voter has not applied %d committed entries", maxBacklog)},
 	{"LearnerJoining", "never"},
 	{"LearnerStuck", "a learner is older than " + timeouts.Text(joinTimeout)},
 	{"TooFewMembers", "there are fewer voters than desired"},
 	{"PeerLinkBroken", "the operator reports that [one member cannot connect to another](troubleshooting.md#a-link-between-members-is-broken)"},
 	{memberWeak, "the operator reports that [a member cannot carry the quorum](troubleshooting.md#a-member-cannot-carry-the-quorum)"},
 	{"Crashed", "etcd is down after a fatal line or a termination message that no other code is for"},
-	{"NotRestarted", "etcd's log ends with a shutdown, five minutes or more before the date of its sosreport; or without one " +
+	{"NotRestarted", "etcd's log ends with a shutdown, " + timeouts.Text(leftStopped) + " or more before the date of its sosreport; or without one " +
 		timeouts.Text(restartTimeout) + " before, and the kubelet logs an error"},
-	{"ContainerWaiting", "a container cannot start, or has been starting for 30 minutes"},
-	{"OOMKilled", "in the last hour, or in the last day after 3 restarts"},
+	{"ContainerWaiting", "a container cannot start, or has been starting for " + timeouts.Text(restartTimeout)},
+	{"OOMKilled", fmt.Sprintf("%s, or in %s after %d restarts", recently, timeouts.Last(recurring), manyRestarts)},
 	{"CrashLoop", "a container keeps crashing"},
-	{"Restarted", "in the last hour, from the third restart"},
-	{"DatabaseNearlyFull", "at 80% of the quota"},
-	{"DatabaseFragmented", "at 50% of the quota, if 45% of the file is free space"},
+	{"Restarted", fmt.Sprintf("%s, from %d restarts on", recently, manyRestarts)},
+	{"DatabaseNearlyFull", fmt.Sprintf("at %d%% of the quota", fullWarning)},
+	{"DatabaseFragmented", fmt.Sprintf("at %d%% of the quota, if %d%% of the file is free space", fragmentedWarning, facts.FragmentedPercent)},
 	{"CertificateExpired", "always"},
 	{"CertificateExpiring", "from " + timeouts.Text(expiryWarning) + " before it expires"},
 	{"KubeletCertificates", "a control-plane Node is NotReady, and its kubelet's CSR is pending"},
@@ -51,17 +53,21 @@ var kinds = [][2]string{
 	{"MemberWithoutNode", "always"},
 	{"NodeNotReady", "unless the node is being updated or is joining"},
 	{"NodePressure", "always"},
-	{"TooManyControlPlaneNodes", "unless it looks like a replacement that began in the last day"},
-	{slowDisk, "3 slow syncs in the last hour, one of 3 s, or the tenth in a day; or a 99th percentile of 100 ms for syncs, 250 ms for commits"},
-	{"SlowCompaction", "one of 10 s in the last hour"},
-	{"LargeReads", "lists of 10 MB in 5 minutes of the last hour, one of which takes 1 s"},
-	{"SlowRequests", "in the last hour, 5 minutes with a delay of 1 s, or 300 slow applies (50 if one takes 5 s or the other members have a tenth)"},
-	{"LateHeartbeats", "in the last hour, 5 minutes with a delay of 1 s, or 50 late heartbeats"},
-	{"SlowHealthCheck", "a check takes 2 s, unless that member is in a planned restart or is being replaced"},
-	{"FrequentElections", "5 in the last hour, or 10 during an upgrade"},
-	{"LeaderLost", "in the last hour, a member loses its leader 5 times more often than there are elections"},
+	{"TooManyControlPlaneNodes", "unless it looks like a replacement that began in " + timeouts.Last(recurring)},
+	{slowDisk, fmt.Sprintf("%s, %d slow syncs, one of %s, or one that makes %d in %s; or a 99th percentile of %s for syncs, %s for commits",
+		recently, slowSyncs, timeouts.Text(stalledSync), slowSyncsToday, timeouts.Text(recurring), timeouts.Text(riskySyncs), timeouts.Text(riskyCommits))},
+	{"SlowCompaction", fmt.Sprintf("one of %s %s", timeouts.Text(longCompaction), recently)},
+	{"LargeReads", fmt.Sprintf("lists of %d MB in %d minutes of %s, one of which takes %s",
+		LargeReadBytes/1_000_000, slowMinutes, timeouts.Last(recent), timeouts.Text(slowEvent))},
+	{"SlowRequests", fmt.Sprintf("%s, %d minutes with a delay of %s, or %d slow applies "+
+		"(%d if one takes %s, or if that is %d times as many as on any other member)",
+		recently, slowMinutes, timeouts.Text(slowEvent), slowApplies, burstOfApplies, timeouts.Text(stalledApply), outlierFactor)},
+	{"LateHeartbeats", fmt.Sprintf("%s, %d minutes with a delay of %s, or %d late heartbeats", recently, slowMinutes, timeouts.Text(slowEvent), lateHeartbeats)},
+	{"SlowHealthCheck", fmt.Sprintf("a check takes %s, unless that member is in a planned restart or is being replaced", timeouts.Text(slowHealthCheck))},
+	{"FrequentElections", fmt.Sprintf("%d %s, or %d during an upgrade", manyElections, recently, manyElectionsInUpgrade)},
+	{"LeaderLost", fmt.Sprintf("%s, a member's losses of its leader outnumber the elections by %d", recently, extraLeaderLosses)},
 	{"ClockDrift", "the drift goes on"},
-	{"SnapshotsFail", "2 failures in the last hour while a member waits for one, or else 10"},
+	{"SnapshotsFail", fmt.Sprintf("%d failures %s while a member waits for one, or else %d", failedSnapshotsAwaited, recently, failedSnapshots)},
 	{ClusterOperatorCondition, "a controller is Degraded or not Available, and the etcd resource does not say the same"},
 	{"EtcdCondition", "a controller is Degraded or not Available"},
 	{"AlertFiring", "a warning or critical alert about etcd; of a control-plane host, a critical one, or a warning about its disk, clock, network, CPU or memory"},
@@ -74,8 +80,14 @@ func Kinds() []Kind {
 	for _, k := range kinds {
 		all = append(all, Kind{Code: k[0], When: k[1]})
 	}
-	when := []string{atExit: "etcd exits because ", once: "etcd logs in the last hour that ", ongoing: "etcd keeps logging that ", ofPeer: "etcd keeps logging that "}
-	more := map[string]string{peerNetwork: ", or the 99th percentile of round trips is 150 ms", noLeaderCode: ", or says so in its status"}
+	when := []string{
+		atExit: "etcd exits because ", once: "etcd logs " + recently + " that ",
+		ongoing: "etcd keeps logging that ", ofPeer: "etcd keeps logging that ",
+	}
+	more := map[string]string{
+		peerNetwork:  ", or the 99th percentile of round trips is " + timeouts.Text(riskyRoundTrips),
+		noLeaderCode: ", or says so in its status",
+	}
 	for _, s := range signs {
 		if s.code != "" {
 			all = append(all, Kind{Code: s.code, When: when[s.counts] + s.what + more[s.code]})

@@ -45,34 +45,36 @@ var logRules = []struct {
 		if t.recent.Count >= 10 {
 			return Critical
 		}
-		return warnIf(t.recent.Count >= 3 || t.recent.Worst >= 3*time.Second || t.recent.Count > 0 && t.today >= 10)
+		return warnIf(t.recent.Count >= slowSyncs || t.recent.Worst >= stalledSync || t.recent.Count > 0 && t.today >= slowSyncsToday)
 	}},
 	{ClockDrift, "ClockDrift", "clock drift against a peer", "check the time service on each control-plane host: `{host} chronyc tracking`",
 		func(_ *cluster, t tally) Severity { return warnIf(t.goesOn) }},
 	{SlowCompaction, "SlowCompaction", "slow compactions", checkDisk,
-		func(_ *cluster, t tally) Severity { return warnIf(t.recent.Worst >= 10*time.Second) }},
+		func(_ *cluster, t tally) Severity { return warnIf(t.recent.Worst >= longCompaction) }},
 	{SnapshotFailed, "SnapshotsFail", "failures to send a snapshot",
 		"check the network to port 2380 of the learner or lagging member, and the free space and speed of its disk",
 		func(c *cluster, t tally) Severity {
 			waits := !c.listed || len(c.voters(answers)) < len(c.members)
-			return warnIf(waits && t.recent.Count >= 2 || t.recent.Count >= 10)
+			return warnIf(waits && t.recent.Count >= failedSnapshotsAwaited || t.recent.Count >= failedSnapshots)
 		}},
 	// Each planned restart of a leader causes an election.
 	{Election, "FrequentElections", "leader elections", checkElections,
 		func(c *cluster, t tally) Severity {
-			return warnIf(t.recent.Count >= 10 || t.recent.Count >= 5 && !c.changing())
+			return warnIf(t.recent.Count >= manyElectionsInUpgrade || t.recent.Count >= manyElections && !c.changing())
 		}},
 	{LeaderLost, "LeaderLost", "losses of the leader", "check the network between that member and the leader, and the member's CPU and disk",
-		func(_ *cluster, t tally) Severity { return warnIf(t.recent.Count-t.elections >= 5) }},
+		func(_ *cluster, t tally) Severity { return warnIf(t.recent.Count-t.elections >= extraLeaderLosses) }},
 	// An election makes a burst of requests slow, so it takes several minutes with slow ones, very many, or one member alone.
 	{SlowApply, "SlowRequests", "slow applies", checkDisk, func(c *cluster, t tally) Severity {
-		burst := t.recent.Count >= 50 && (t.outlier || t.recent.Worst >= 5*time.Second)
-		return warnIf(t.slow >= 5 || t.recent.Count >= 300 || burst && !c.changing())
+		burst := t.recent.Count >= burstOfApplies && (t.outlier || t.recent.Worst >= stalledApply)
+		return warnIf(t.slow >= slowMinutes || t.recent.Count >= slowApplies || burst && !c.changing())
 	}},
 	{Restart, "Restarted", "starts of etcd", "etcd's log names no cause. Look for failed probes and OOM kills: `{host} journalctl -n 200`",
-		func(_ *cluster, t tally) Severity { return warnIf(t.recent.Count >= 4) }},
+		func(_ *cluster, t tally) Severity { return warnIf(t.recent.Count > manyRestarts) }},
 	{LateHeartbeat, "LateHeartbeats", "late heartbeats", checkDisk,
-		func(_ *cluster, t tally) Severity { return warnIf(t.slow >= 5 || t.recent.Count >= 50) }},
+		func(_ *cluster, t tally) Severity {
+			return warnIf(t.slow >= slowMinutes || t.recent.Count >= lateHeartbeats)
+		}},
 }
 
 func warnIf(trouble bool) Severity {
@@ -100,7 +102,7 @@ func (c *cluster) tally(l *Log, kind EventKind) tally {
 			t.today += b.Count
 		}
 		if t.all = t.all.merge(b); c.current(last) {
-			if t.recent, minutes = t.recent.merge(b), minutes+1; b.Worst >= time.Second {
+			if t.recent, minutes = t.recent.merge(b), minutes+1; b.Worst >= slowEvent {
 				t.slow++
 			}
 		}
@@ -119,7 +121,7 @@ func (c *cluster) tallies(logs []*Log, kind EventKind) []tally {
 		all = append(all, c.tally(l, kind))
 	}
 	for i := range all {
-		near := facts.Count(all, func(other tally) bool { return 10*other.recent.Count > all[i].recent.Count })
+		near := facts.Count(all, func(other tally) bool { return outlierFactor*other.recent.Count > all[i].recent.Count })
 		all[i].outlier = len(all) > 1 && near == 1
 	}
 	return all
@@ -149,7 +151,7 @@ func logEvents(c *cluster) []Finding {
 				text += ", the worst " + t.all.Worst.Round(time.Millisecond).String()
 			}
 			f.Members, all = append(f.Members, l.Member), all.merge(t.all)
-			f.Evidence = append(f.Evidence, Citation{File: l.File, Text: fmt.Sprintf("%s; %d in the last hour", text, t.recent.Count)})
+			f.Evidence = append(f.Evidence, Citation{File: l.File, Text: fmt.Sprintf("%s; %d %s", text, t.recent.Count, recently)})
 			now = max(now, t.recent.Count)
 			// The symptoms of an outage that is over are no risk. A disk that has stalled remains one.
 			ofDisk := rule.kind == SlowSync || rule.kind == SlowCompaction
@@ -162,9 +164,9 @@ func logEvents(c *cluster) []Finding {
 			// Every cluster has elected its leader once. The timeline still has these.
 			continue
 		case len(troubled) > 0:
-			f.Members, f.Message = troubled, fmt.Sprintf("%s on %s: up to %d for each member in the last hour", rule.what, and(troubled), now)
+			f.Members, f.Message = troubled, fmt.Sprintf("%s on %s: up to %d for each member %s", rule.what, and(troubled), now, recently)
 			if f.Remedy = c.fill(rule.remedy, troubled[0]); len(troubled) == 1 {
-				f.Message = fmt.Sprintf("%s on %s: %d in the last hour", rule.what, troubled[0], now)
+				f.Message = fmt.Sprintf("%s on %s: %d %s", rule.what, troubled[0], now, recently)
 			}
 			switch rule.kind {
 			case ClockDrift:
@@ -175,7 +177,7 @@ func logEvents(c *cluster) []Finding {
 				}
 			}
 		case now > 0:
-			f.Message, f.Remedy = rule.what+" on "+and(f.Members)+": too rare in the last hour to be a risk, or over", noActionNow
+			f.Message, f.Remedy = rule.what+" on "+and(f.Members)+": too rare "+recently+" to be a risk, or over", noActionNow
 		default:
 			f.Message, f.Remedy = "in the past: "+rule.what+" on "+and(f.Members)+", none since "+stamp(all.Last), noActionNow
 		}

@@ -134,7 +134,7 @@ func notRestarted(c *cluster) (found []Finding) {
 		}
 		// The abbreviation of a time zone is ambiguous, so a local date is not known.
 		undated := l.Host.At.IsZero() && l.Host.Kubelet.Text != ""
-		if at.IsZero() || !undated && l.Host.At.Sub(at) < 5*time.Minute || c.works(l.Member) {
+		if at.IsZero() || !undated && l.Host.At.Sub(at) < leftStopped || c.works(l.Member) {
 			continue
 		}
 		f := Finding{

@@ -17,7 +17,7 @@ func largeReads(c *cluster) []Finding {
 		return nil
 	}
 	f := Finding{
-		Code: "LargeReads", Severity: warnIf(all[0].minutes >= 5 && all[0].Worst >= time.Second),
+		Code: "LargeReads", Severity: warnIf(all[0].minutes >= slowMinutes && all[0].Worst >= slowEvent),
 		Message: "large lists make requests slow: " + all[0].newest.Text,
 		Remedy:  "find the client in the API server's audit log, and make it page or watch. Clean up the objects that nobody needs",
 	}
@@ -39,9 +39,9 @@ var latencyRules = []struct {
 	metric, code, what, remedy string
 	recommended, risk          time.Duration
 }{
-	{MetricSync, slowDisk, "disk syncs", checkDisk, 10 * time.Millisecond, 100 * time.Millisecond},
-	{MetricCommit, slowDisk, "disk commits", checkDisk, 25 * time.Millisecond, 250 * time.Millisecond},
-	{MetricRoundTrip, peerNetwork, "network round trips", "check the network between the control-plane nodes", 50 * time.Millisecond, 150 * time.Millisecond},
+	{MetricSync, slowDisk, "disk syncs", checkDisk, 10 * time.Millisecond, riskySyncs},
+	{MetricCommit, slowDisk, "disk commits", checkDisk, 25 * time.Millisecond, riskyCommits},
+	{MetricRoundTrip, peerNetwork, "network round trips", "check the network between the control-plane nodes", 50 * time.Millisecond, riskyRoundTrips},
 }
 
 func latencies(c *cluster) []Finding {

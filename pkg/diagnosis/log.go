@@ -36,7 +36,7 @@ const (
 
 // The kinds of events that a Log notes, but that are on no timeline.
 const (
-	// LargeRead is a slow request whose answer has 10 MB or more.
+	// LargeRead is a slow request whose answer has LargeReadBytes or more.
 	LargeRead EventKind = "LargeRead"
 	// Serving is "ready to serve client requests".
 	Serving EventKind = "Serving"

@@ -411,7 +411,7 @@ func slowAnswers(c *cluster) []Finding {
 			f.Members = append(f.Members, m.name)
 			f.Evidence = append(f.Evidence, c.cite(SourceHealth, "%s: took %s", m.name, m.health.Took.Round(time.Millisecond)))
 			// etcdctl waits for a member that is restarting, and counts that time.
-			if m.health.Took >= 2*time.Second && c.plannedWork(m.node) == "" {
+			if m.health.Took >= slowHealthCheck && c.plannedWork(m.node) == "" {
 				f.Severity = Warning
 			}
 		}

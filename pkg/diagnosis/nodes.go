@@ -290,14 +290,14 @@ func (c *cluster) restart(pod *corev1.Pod, s *corev1.ContainerStatus) Finding {
 	case exit.Reason == "OOMKilled":
 		f.Code, f.Message = "OOMKilled", what+" was killed for lack of memory"
 		f.Remedy = "check what uses the node's memory (`oc adm top node`), and give the control plane more"
-		now = now || crashLooping(s) || s.RestartCount >= 3 && c.within(recurring, at)
+		now = now || crashLooping(s) || s.RestartCount >= manyRestarts && c.within(recurring, at)
 	case crashLooping(s):
 		f.Code, f.Message, now = "CrashLoop", what+" keeps crashing", true
 	case s.RestartCount > 0:
 		// The count covers the pod's whole life, so it takes a short last run to show that restarts are frequent.
 		f.Code, f.Message = "Restarted", what+" has had "+times
 		short := exit.StartedAt.IsZero() || at.Sub(exit.StartedAt.Time) < recent
-		now = now && s.RestartCount >= 3 && short && c.plannedWork(pod.Spec.NodeName) == ""
+		now = now && s.RestartCount >= manyRestarts && short && c.plannedWork(pod.Spec.NodeName) == ""
 	default:
 		return Finding{}
 	}

@@ -169,7 +169,7 @@ func fragmentation(c *cluster) []Finding {
 	for _, d := range c.databases() {
 		if d.InUse > 0 && facts.IsFragmented(d.Size, d.InUse) {
 			f.Members, f.Evidence = append(f.Members, d.Member), append(f.Evidence, c.citeSize(d))
-			if d.Percent() >= 50 {
+			if d.Percent() >= fragmentedWarning {
 				f.Severity = Warning
 			}
 		}

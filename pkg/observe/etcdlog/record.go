@@ -233,7 +233,7 @@ func (e record) largeRead() string {
 		return ""
 	}
 	var objects, size int64
-	if _, err := fmt.Sscanf(string(after(e.message, "range_response_count:")), "%d size:%d", &objects, &size); err != nil || size < 1e7 {
+	if _, err := fmt.Sscanf(string(after(e.message, "range_response_count:")), "%d size:%d", &objects, &size); err != nil || size < diagnosis.LargeReadBytes {
 		return ""
 	}
 	key := bytes.TrimLeft(after(e.message, "key:"), `\"`)
