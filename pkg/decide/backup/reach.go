@@ -7,6 +7,7 @@ import (
 
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 // A replay begins with a backup, its base. To reach back N hours at all times, a host keeps two bases: the newest that is
@@ -16,7 +17,7 @@ import (
 // always reaches back N hours.
 const (
 	// targetHours is the reach below which a host warns.
-	targetHours = 6
+	targetHours = int64(timeouts.JournalTarget / time.Hour)
 	keptHours   = int64(JournalKept / time.Hour)
 	// spareMinutes of journal are needed, since it is deleted in whole segments and grows while a backup is taken.
 	spareMinutes = 10
@@ -35,7 +36,7 @@ func JournalReach(s Situation) reason.Finding {
 		more := step - s.Disk.Bytes%step
 		s.Disk.Bytes, s.Disk.Free = s.Disk.Bytes+more, s.Disk.Free+more
 	}
-	return reason.Finding{Reason: reason.JournalShort, Have: int(hours), Need: targetHours, Other: strconv.FormatInt(s.Disk.Bytes/gib, 10)}
+	return reason.Finding{Reason: reason.JournalShort, Have: int(hours), Need: int(targetHours), Other: strconv.FormatInt(s.Disk.Bytes/gib, 10)}
 }
 
 // jointRoom is what backups and journal may take together.

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 )
 
 // LinkBrokenAfter is how long a link must have failed before it is reported. A member that starts or stops is quicker.
-const LinkBrokenAfter = 10 * time.Second
+const LinkBrokenAfter = timeouts.LinkBroken
 
 // Link says whether one member can connect to the peer port of another (rule R21.2). The way back is another Link.
 type Link struct {

@@ -1,5 +1,7 @@
 package conditions
 
+import "github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
+
 // Groups are the sections of docs/conditions.md. After a change, run `make update`.
 var Groups = []Group{
 	{"Members and machines", []Entry{
@@ -12,9 +14,10 @@ var Groups = []Group{
 		{"EtcdMembersProgressing", noteIfTrue, Stock | Published,
 			"a member has not started or is starting, its Node is missing, or a host reports why it cannot join"},
 		{"EtcdPeerLinksDegraded", warnIfTrue, Urgent | Lasting | Published,
-			"a member has been unable to [connect to port 2380 of another](troubleshooting.md#a-link-between-members-is-broken) for 10 " +
-				"seconds, although both run, or the link is too poor for Raft. The message has one line for each direction, with the fault. " +
-				"A line stays until the link has worked for 30 to 60 seconds, or one end is down or removed"},
+			"a member has been unable to [connect to port 2380 of another](troubleshooting.md#a-link-between-members-is-broken) for " +
+				timeouts.Text(timeouts.LinkBroken) + ", although both run, or the link is too poor for Raft. The message has one " +
+				"line for each direction, with the fault. A line stays until the link has worked for " + timeouts.Text(timeouts.CarryWindow/2) +
+				" to " + timeouts.Text(timeouts.CarryWindow) + ", or one end is down or removed"},
 		{"EtcdMembersControllerDegraded", warnIfTrue, Stock | Published, "the operator cannot read something that it needs"},
 		{"ClusterMemberControllerProgressing", noteIfTrue, Published,
 			"a member is being added, promoted, removed or given a new peer URL, or is waiting for that"},
@@ -75,7 +78,8 @@ var Groups = []Group{
 				"none"},
 		{"EtcdJournalCurrent", noteIfFalse, Optional,
 			"each voter records its [journal](backups.md#the-journal). The message says how far back that reaches. It is False with the " +
-				"cause after a lag of one host, a gap on all, or without room for six hours, and Unknown while a voter reports none"},
+				"cause after a lag of one host, a gap on all, or without room for " + timeouts.Text(timeouts.JournalTarget) +
+				", and Unknown while a voter reports none"},
 		{"OffsiteBackupControllerDegraded", warnIfTrue, Lasting, "the operator cannot prepare the off-site settings for the hosts"},
 		{"EtcdBackupControllerDegraded", warnIfTrue, Lasting, "the operator cannot process `EtcdBackup` requests"},
 		{"PeriodicBackupControllerDegraded", warnIfTrue, Stock | Lasting,
@@ -85,7 +89,7 @@ var Groups = []Group{
 		{"DefragControllerDegraded", warnIfTrue, Stock | FollowsRestart, ""},
 		{"DefragControllerDisabled", neutral, Stock,
 			"there are fewer than three voters, or the `etcd-disable-defrag` ConfigMap exists. It follows the ConfigMap within about " +
-				"ten minutes"},
+				timeouts.Text(timeouts.DefragmentationSwitch)},
 	}},
 	{"Others", []Entry{
 		{"EtcdRestoreProgressing", noteIfTrue, 0, "a [restored cluster](#restores) is regaining its members"},

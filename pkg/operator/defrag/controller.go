@@ -18,6 +18,7 @@ import (
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/facts"
 	"github.com/openshift/cluster-etcd-operator/pkg/decide/reason"
 	"github.com/openshift/cluster-etcd-operator/pkg/etcdclient"
+	"github.com/openshift/cluster-etcd-operator/pkg/internal/timeouts"
 	"github.com/openshift/cluster-etcd-operator/pkg/operator/pass"
 )
 
@@ -29,7 +30,7 @@ const (
 	switchNamespace, switchName = "openshift-etcd-operator", "etcd-disable-defrag"
 	askTimeout                  = 5 * time.Second
 	// askEvery is how often it is read while only condition Disabled depends on it.
-	askEvery = 10 * time.Minute
+	askEvery = timeouts.DefragmentationSwitch
 
 	// The reasons of events, which others look for.
 	eventAttempt = Name + "DefragmentAttempt"
