@@ -88,16 +88,17 @@
   breaks: brought
 - scenario: restore-with-override
   rule: R8.2
-  about: the unsafe override restarts the only voter
+  about: the unsafe override restarts a voter while the cluster grows back
   changes: &never-grows-back
   - function: pkg/decide/gate.question.isGrowingBack
     begin: return false
-  breaks: restored-process
+  # A step notices a restart before the second voter is promoted, and the verdict one after that.
+  breaks: R8.2]
 - scenario: restore-with-moved-manifests
   rule: R8.2
-  about: the unsafe override restarts the only voter
+  about: the unsafe override restarts a voter while the cluster grows back
   changes: *never-grows-back
-  breaks: restored-process
+  breaks: R8.2]
 - scenario: refused-setting
   rule: R13.6
   about: the first revision is tried, and then the new one is installed

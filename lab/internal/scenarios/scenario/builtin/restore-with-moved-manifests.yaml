@@ -55,8 +55,13 @@ steps:
     object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
     merge: {spec: {forceRedeploymentReason: recovery}}
 - wait: {until: voters >= 2, within: 8m}
-# The only voter was not restarted. The verdict checks the same for two voters.
-- run: {command: [bash, -c, '. ./helpers; on master-0 pgrep -o -x etcd | diff restored-process -'], within: 1s}
+# The verdict checks the same rule for two voters.
+- run:
+    command:
+    - bash
+    - -c
+    - '. ./helpers; on master-0 pgrep -o -x etcd | diff restored-process - || { echo "the only voter was restarted [R8.2]"; exit 1; }'
+    within: 1s
 - wait:
     until: revision > 100 and healthyVoters == 3 and all(revisions, .current == revision and .target == 0) and count(guards, .ready) == 3
     within: 8m
