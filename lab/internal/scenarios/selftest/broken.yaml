@@ -140,8 +140,8 @@
   changes:
   - function: pkg/decide/certificates.draft.trustsNewest
     begin: return true
-  # Writes may go on: only a new connection checks a certificate.
-  breaks: one member is away at a time
+  # Whether writes stop too depends on which connections were open.
+  breaks: wait until not machine(
 - scenario: replace-created-first
   rule: R6.2
   about: a voter that is too many is removed although nobody deletes its Machine
