@@ -140,8 +140,8 @@
   changes:
   - function: pkg/decide/certificates.draft.trustsNewest
     begin: return true
-  # Whether writes stop too depends on which connections were open.
-  breaks: wait until not machine(
+  # Which step fails, and whether writes stop, differs from run to run.
+  breaks: the cluster is whole at the end
 - scenario: replace-created-first
   rule: R6.2
   about: a voter that is too many is removed although nobody deletes its Machine
