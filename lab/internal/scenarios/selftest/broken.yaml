@@ -140,8 +140,7 @@
   changes:
   - function: pkg/decide/certificates.draft.trustsNewest
     begin: return true
-  # Which step fails, and whether writes stop, differs from run to run.
-  breaks: the cluster is whole at the end
+  breaks: writes go on
 - scenario: replace-created-first
   rule: R6.2
   about: a voter that is too many is removed although nobody deletes its Machine
