@@ -110,7 +110,7 @@ func runSelftest(ctx context.Context, arguments []string, options selftestOption
 		fmt.Printf("\n== %s without %s: %s\n", e.Scenario, e.Rule, e.About)
 		noticed, err := options.simulateBroken(ctx, e, i, repository, simulation)
 		if err == nil && noticed == "" && e.Scenario != selftest.Walks {
-			noticed, err = options.playBroken(ctx, e, repository, filepath.Join(options.run.out, fmt.Sprintf("%d-%s-%s", i+1, e.Scenario, e.Rule)))
+			noticed, err = options.playBroken(ctx, entries, i, repository)
 		}
 		if err != nil {
 			return err
@@ -123,6 +123,7 @@ func runSelftest(ctx context.Context, arguments []string, options selftestOption
 			missed = append(missed, name)
 			noticed = "NOT NOTICED, want a broken claim with: " + e.Breaks
 		}
+		fmt.Printf("== %d of %d, %s: %s\n", i+1, len(entries), name, noticed)
 		lines = append(lines, fmt.Sprintf("%s (%s)\n      %s", name, e.About, noticed))
 	}
 	fmt.Printf("\nbroken on purpose, and noticed by:\n   %s\n", strings.Join(lines, "\n   "))
@@ -160,9 +161,10 @@ func (o selftestOptions) simulateBroken(ctx context.Context, e selftest.Entry, i
 	return noticed, nil
 }
 
-// playBroken plays the entry's scenario with an operator that the entry broke, and
+// playBroken plays the scenario of the entry of that index with an operator that the entry broke, and
 // returns the line of the verdict that notices it.
-func (o selftestOptions) playBroken(ctx context.Context, e selftest.Entry, repository, folder string) (string, error) {
+func (o selftestOptions) playBroken(ctx context.Context, entries []selftest.Entry, index int, repository string) (string, error) {
+	e := entries[index]
 	parsed, file, err := read(e.Scenario, o.run.seed)
 	if err != nil {
 		return "", err
@@ -176,12 +178,13 @@ func (o selftestOptions) playBroken(ctx context.Context, e selftest.Entry, repos
 	}
 	lab.Broken = filepath.Join(o.run.out, "broken")
 	defer os.RemoveAll(lab.Broken)
-	if err := e.Build(ctx, repository, lab.Broken); err != nil {
+	if err := selftest.Build(ctx, entries, index, repository, lab.Broken); err != nil {
 		return "", err
 	}
 	options := o.run
 	options.operator, options.mostWrites = filepath.Join(lab.Broken, "cluster-etcd-operator"), lightLoad
 	options.enough = func(verdict oracle.Verdict) bool { return e.Noticed(verdict) != "" }
+	folder := filepath.Join(o.run.out, fmt.Sprintf("%d-%s-%s", index+1, e.Scenario, e.Rule))
 	verdict, err := playOne(ctx, parsed, file, folder, lab, options)
 	if err != nil {
 		return "", err

@@ -14,9 +14,17 @@ import (
 	"github.com/openshift/cluster-etcd-operator/lab/internal/cli/parts"
 )
 
+const operatorModule = "github.com/openshift/cluster-etcd-operator"
+
 // Build builds the programs that a lab runs into the folder. The broken function may be part of any of them.
-func (e Entry) Build(ctx context.Context, repository, folder string) error {
-	return build(ctx, []Entry{e}, repository, ".", "-ldflags", "-s -w", "-o", folder+"/", "./cmd/cluster-etcd-operator", "./cmd/etcd-member", "./cmd/oc-etcd")
+// All entries are compiled in and the linker picks the one of that index, so the next one needs no compiler.
+func Build(ctx context.Context, entries []Entry, index int, repository, folder string) error {
+	flags := "-s -w"
+	for _, c := range entries[index].Changes {
+		changed, _ := c.split()
+		flags += fmt.Sprintf(" -X %s/%s.linkedEntry=%d", operatorModule, changed, index)
+	}
+	return build(ctx, entries, repository, ".", "-ldflags", flags, "-o", folder+"/", "./cmd/cluster-etcd-operator", "./cmd/etcd-member", "./cmd/oc-etcd")
 }
 
 // BuildSimulation builds one etcdsim for all entries. Its variable EntryVariable picks one by its index.

@@ -91,11 +91,12 @@ func parse(data []byte) ([]Entry, error) {
 	return entries, nil
 }
 
-// EntryVariable is in the environment of a build with several entries. Without it, the first one is in force.
+// EntryVariable has the index of the entry that is in force in a program for which the linker has picked none.
 const EntryVariable = "BROKEN_ENTRY"
 
 const entrySwitch = `import ("cmp"; "os")
-var brokenEntry = cmp.Or(os.Getenv("` + EntryVariable + `"), "0")`
+var linkedEntry string
+var brokenEntry = cmp.Or(linkedEntry, os.Getenv("` + EntryVariable + `"))`
 
 // sources returns the broken text of each file that the entries change or add, by its name relative to the repository.
 func sources(repository string, entries ...Entry) (map[string]string, error) {

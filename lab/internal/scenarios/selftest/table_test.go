@@ -117,9 +117,9 @@ func TestATableThatMakesNoSenseIsRefused(t *testing.T) {
 func tree(t *testing.T, source string) string {
 	t.Helper()
 	root := t.TempDir()
-	files := map[string]string{"go.mod": "module m\n\ngo 1.26\n", "pkg/p/p.go": source}
+	files := map[string]string{"go.mod": "module " + operatorModule + "\n\ngo 1.27\n", "pkg/p/p.go": source}
 	for _, program := range programs {
-		files["cmd/"+program+"/main.go"] = "package main\n\nimport \"m/pkg/p\"\n\nfunc main() { print(p.Value()) }\n"
+		files["cmd/"+program+"/main.go"] = "package main\n\nimport \"" + operatorModule + "/pkg/p\"\n\nfunc main() { print(p.Value()) }\n"
 	}
 	for name, text := range files {
 		path := filepath.Join(root, filepath.FromSlash(name))
@@ -155,11 +155,12 @@ func TestAFunctionThatIsGoneIsAnError(t *testing.T) {
 func TestEachProgramIsBuiltBrokenAndTheSourcesStay(t *testing.T) {
 	root := tree(t, source)
 	folder := t.TempDir()
-	for want, e := range map[string]Entry{
-		"2": entry(value("return 2")),
-		"3": entry(value("return more + box[int]{1}.get()"), Change{Function: "pkg/p.box.get", Begin: "return b.value", Beside: "const more = 2"}),
-	} {
-		if err := e.Build(t.Context(), root, folder); err != nil {
+	all := []Entry{
+		entry(value("return 2")),
+		entry(value("return more + box[int]{1}.get()"), Change{Function: "pkg/p.box.get", Begin: "return b.value", Beside: "const more = 2"}),
+	}
+	for i, want := range []string{"2", "3"} {
+		if err := Build(t.Context(), all, i, root, folder); err != nil {
 			t.Fatal(err)
 		}
 		for _, program := range programs {
