@@ -18,7 +18,7 @@ steps:
     as: gitops-sync
 - hold-boot: {host: master-3}
 - create: {machine: master-3}
-- fight: {machine: $fought, as: gitops-sync, every: 3s, for: 32s}
+- fight: {machine: $fought, as: gitops-sync, every: 3s, for: 60s}
 # It lasts until the new host has booted and pulled its images.
 - fight: {machine: master-3, as: other-sync, every: 3s, for: 100s}
 - wait:
@@ -45,10 +45,10 @@ steps:
 - wait:
     until: all(machines, .hooked) and member("master-3").voter
     within: 5m
-# The pauses grow, so there were few writes: each is a line of the audit log.
+# Six pauses that double outlast the fight, so there were few writes: each is a line of the audit log.
 - run:
     only-checks: true
-    command: [sh, -c, 'n=$$(grep "\"verb\":\"patch\"" apiserver/audit.log | grep "/machines/$fought?" | grep -c ResponseComplete); echo $$n writes; test $$n -ge 3 -a $$n -le 7']
+    command: [sh, -c, 'n=$$(grep "\"verb\":\"patch\"" apiserver/audit.log | grep "/machines/$fought?" | grep -c ResponseComplete); echo $$n writes; test $$n -ge 3 -a $$n -le 8']
 - delete: {machine: master-3}
 - wait:
     until: not machine("master-3").exists
