@@ -140,7 +140,7 @@
   changes:
   - function: pkg/decide/certificates.draft.trustsNewest
     begin: return true
-  breaks: writes go on
+  breaks: stored-client.pem
 - scenario: replace-created-first
   rule: R6.2
   about: a voter that is too many is removed although nobody deletes its Machine
@@ -198,11 +198,17 @@
 - scenario: escape-hatch
   rule: R4.3
   about: the hook comes back to a deleting Machine that somebody took it from
-  changes:
+  changes: &hook-comes-back
   - function: pkg/decide/hook.decideStripped
-    begin: return decideLive(machine)
-  # It is mostly back between two readings of the Machine, so the step after the removal fails.
-  breaks: '").hooked: not so within 10s'
+    # At once, it might be back before the lab has seen it gone.
+    begin: if time.Since(strippedAt()) > 5*time.Second { return decideLive(machine) }
+    beside: |
+      import ("sync"; "time")
+
+      var strippedAt = sync.OnceValue(time.Now)
+  - function: pkg/operator/hook.sameAndStaying
+    begin: return nil
+  breaks: the hook does not come back
 - scenario: cluster-api
   rule: R4.9
   about: a Machine gets no pre-terminate hook, so nothing holds its host where Cluster API skips the drain
@@ -213,10 +219,8 @@
 - scenario: cluster-api-escape-hatch
   rule: R4.3
   about: the hooks come back to a deleting Machine of Cluster API
-  changes:
-  - function: pkg/decide/hook.decideStripped
-    begin: return decideLive(machine)
-  breaks: '").hooked and node('
+  changes: *hook-comes-back
+  breaks: the hooks do not come back
 - scenario: two-addresses
   rule: R3
   about: only the first address of a Machine says which member it hosts

@@ -23,6 +23,16 @@ steps:
     within: 1m
 - expect:
     condition: {type: EtcdCertSignerControllerProgressing, status: "True", reason: ChangingSigner}
+# No member trusts the new signer yet. Open connections outlive a wrong certificate, so a client makes a new one.
+- run:
+    only-checks: true
+    command:
+    - sh
+    - -c
+    - >-
+      kubectl get secret -n openshift-etcd etcd-client -o go-template='{{range .data}}{{base64decode .}}{{end}}' >stored-client.pem &&
+      ETCDCTL_CERT=stored-client.pem ETCDCTL_KEY=stored-client.pem etcdctl get health
+    within: 5s
 # Some members trust the new signer, and others do not yet: a new one gets what all of them trust.
 - wait:
     until: any(revisions, .current == 2)
