@@ -440,10 +440,10 @@
   breaks: uses the default service account
 - scenario: bystanders
   rule: R12.4
-  about: the etcd container has no startup probe, so a removed member fails its readiness probe until its host is gone
+  about: the startup probe is answered at once, so a removed member fails its readiness probe until its host is gone
   changes:
-  - function: pkg/operator/targetconfig.Settings.fill
-    begin: delete(container, "startupProbe")
+  - function: pkg/host/start.probes.say
+    begin: p.release()
   breaks: no other event in the two namespaces repeats
 - scenario: extra-machines
   rule: R7.2
