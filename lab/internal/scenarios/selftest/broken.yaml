@@ -442,8 +442,8 @@
   rule: R12.4
   about: the startup probe is answered at once, so a removed member fails its readiness probe until its host is gone
   changes:
-  - function: pkg/host/start.probes.say
-    begin: p.release()
+  - function: pkg/host/start.probes.report
+    begin: if status.Code == facts.HostWaitsToBeAdded { p.release() }
   breaks: no other event in the two namespaces repeats
 - scenario: extra-machines
   rule: R7.2

@@ -1,10 +1,12 @@
-# The verdict judges the pods and the events. No command runs before the long wait, since that would count as a fault.
+# The verdict judges the pods and the events. No command runs before the long wait, and the drain spares the operator,
+# since either would count as a fault.
 name: bystanders
 about: A replaced Machine takes long to go, and a worker has the master label meanwhile. Neither repeats an event, the operator gives the worker no keys, and no pod uses the default service account.
 control-planes: 3
 workers: 1
 operator-pod: true
-victims: [old]
+operator-on: $spared
+victims: [old, spared]
 load: {clients: 6, writes: 240}
 max-write-gap: 10s
 gone: [$old]
