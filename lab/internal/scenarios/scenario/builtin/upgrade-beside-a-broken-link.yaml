@@ -21,17 +21,26 @@ steps:
 - assert: {name: one member is away at a time in the upgrade, that: healthyVoters >= 2}
 - run: {command: [sh, -c, 'kubectl set image -n openshift-etcd-operator deployment/etcd-operator etcd-operator=operator']}
 - run: {command: [sh, -c, 'kubectl set env -n openshift-etcd-operator deployment/etcd-operator OPERATOR_IMAGE=operator']}
-# The first new pod would probe the link itself, so none is installed before the report.
+# A new pod at either end would probe the link itself, so both are held until the report. Only the gate protects the leader.
+- edit:
+    object: {apiVersion: v1, kind: Node, name: master-1}
+    merge: {metadata: {annotations: {etcd.openshift.io/hold: until @now+1h}}}
+- edit:
+    object: {apiVersion: v1, kind: Node, name: master-2}
+    merge: {metadata: {annotations: {etcd.openshift.io/hold: until @now+1h}}}
 - edit:
     object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
-    merge: {metadata: {annotations: {etcd.openshift.io/hold: until @now+1h}}, spec: {forceRedeploymentReason: upgrade}}
+    merge: {spec: {forceRedeploymentReason: upgrade}}
 - operator: {do: start}
 - wait:
     until: >-
       let c = condition("EtcdPeerLinksDegraded"); c.status == "True" and all(["master-1", "master-2"], c.message contains #)
     within: 1m
 - edit:
-    object: {apiVersion: operator.openshift.io/v1, kind: Etcd, name: cluster}
+    object: {apiVersion: v1, kind: Node, name: master-1}
+    merge: {metadata: {annotations: {etcd.openshift.io/hold: null}}}
+- edit:
+    object: {apiVersion: v1, kind: Node, name: master-2}
     merge: {metadata: {annotations: {etcd.openshift.io/hold: null}}}
 - wait: {until: 'revision > 1 and count(revisions, .current == revision) == 2 and healthyVoters == 3', within: 5m}
 - hold:
